@@ -132,11 +132,9 @@ final class NodeLifecycle {
     if (start == EventStart.CURRENT_STATE) {
       RaftView view = parts.consensus().view();
       parts.report().seen(view).forEach(member -> first.add(new MemberJoined(member)));
-      view.leader()
-          .map(Peer::nodeId)
-          .ifPresent(
-              leader ->
-                  first.add(new LeaderChanged(Optional.empty(), Optional.of(leader), view.term())));
+      LeaderChanged seen =
+          new LeaderChanged(Optional.empty(), view.leader().map(Peer::nodeId), view.term());
+      return parts.events().subscribeWithLeader(subscriber, first, seen);
     }
     return parts.events().subscribe(subscriber, first);
   }

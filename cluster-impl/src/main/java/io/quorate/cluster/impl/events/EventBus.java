@@ -6,7 +6,10 @@ package io.quorate.cluster.impl.events;
 
 import io.quorate.cluster.Subscription;
 import io.quorate.cluster.event.ClusterEvent;
+import io.quorate.cluster.event.LeaderChanged;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.function.Consumer;
@@ -23,6 +26,7 @@ public final class EventBus {
 
   private final EventLog log;
   private final List<Subscriber> subscribers = new CopyOnWriteArrayList<>();
+  private LeaderChanged published = new LeaderChanged(Optional.empty(), Optional.empty(), 0);
 
   /** A bus of this node, which delivers on threads of the executor. */
   public EventBus(String nodeId, ExecutorService threads) {
@@ -35,7 +39,28 @@ public final class EventBus {
     // One publisher at a time keeps one order for all.
     synchronized (subscribers) {
       log.write(event);
+      if (event instanceof LeaderChanged change) {
+        published = change;
+      }
       subscribers.forEach(subscriber -> subscriber.offer(event));
+    }
+  }
+
+  /**
+   * {@link #subscribe}, and after the first events the leader that was published last, if any. What
+   * the caller has seen may be ahead of that or behind it, and would repeat or lose a change; it
+   * only supplies the term of a leader that was elected again.
+   */
+  public Subscription subscribeWithLeader(
+      Consumer<? super ClusterEvent> consumer, List<ClusterEvent> first, LeaderChanged seen) {
+    synchronized (subscribers) {
+      List<ClusterEvent> all = new ArrayList<>(first);
+      Optional<String> leader = published.leaderId();
+      if (leader.isPresent()) {
+        long term = Math.max(published.term(), leader.equals(seen.leaderId()) ? seen.term() : 0);
+        all.add(new LeaderChanged(Optional.empty(), leader, term));
+      }
+      return subscribe(consumer, all);
     }
   }
 
