@@ -8,6 +8,7 @@ import io.quorate.cluster.Cluster;
 import io.quorate.cluster.ClusterBuilder;
 import io.quorate.cluster.ClusterConfig;
 import io.quorate.cluster.ConfigKeys;
+import io.quorate.cluster.impl.consensus.EngineLocals;
 import io.quorate.cluster.impl.discovery.Sources;
 import io.quorate.cluster.impl.handlers.HandlerRegistry;
 import io.quorate.cluster.impl.logging.LogLevels;
@@ -94,6 +95,7 @@ final class NodeBuilder implements ClusterBuilder {
       return Node.start(checked, handlers, sources, Faults.fromSystemProperties(), threads);
     } finally {
       caller.setContextClassLoader(application);
+      EngineLocals.release();
     }
   }
 

@@ -15,6 +15,7 @@ import io.quorate.cluster.Subscription;
 import io.quorate.cluster.event.ClusterEvent;
 import io.quorate.cluster.event.LeaderChanged;
 import io.quorate.cluster.event.MemberJoined;
+import io.quorate.cluster.impl.consensus.EngineLocals;
 import io.quorate.cluster.impl.consensus.Peer;
 import io.quorate.cluster.impl.consensus.RaftView;
 import io.quorate.cluster.impl.discovery.Found;
@@ -174,6 +175,7 @@ final class NodeLifecycle {
     quietly("threads", parts.threads()::close);
     quietly("handlers", parts.handlers()::close);
     quietly("data directory", parts.identity()::close);
+    EngineLocals.release();
     EVENTS.info("{}: stopped", parts.nodeId());
   }
 

@@ -8,7 +8,8 @@ import org.apache.ratis.util.ExitUtils;
 
 /**
  * Keeps the engine from acting as if the process were its own: it would end the JVM when a port is
- * taken, and install a default handler that does so for any uncaught exception.
+ * taken, install a default handler that does so for any uncaught exception, and start timers that
+ * never end.
  */
 final class Guest {
   private static final Object LOCK = new Object();
@@ -23,6 +24,7 @@ final class Guest {
       ExitUtils.disableSystemExit();
       ExitUtils.setTerminateOnUncaughtException(false);
       Thread.setDefaultUncaughtExceptionHandler(hosts);
+      EngineTimer.install();
     }
   }
 }

@@ -291,7 +291,11 @@ public final class RatisConsensus implements Consensus {
     if (now == null || closed) {
       return CompletableFuture.failedFuture(new IOException("not in the configuration"));
     }
-    return calls.call(RaftGroupId.valueOf(now.id()), target, request);
+    try {
+      return calls.call(RaftGroupId.valueOf(now.id()), target, request);
+    } finally {
+      EngineLocals.release();
+    }
   }
 
   @Override

@@ -26,6 +26,7 @@ import java.util.function.UnaryOperator;
  * for use from any thread.
  */
 public final class Threads implements AutoCloseable {
+  private static final String PREFIX = "quorate-";
   private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(2);
 
   private final String prefix;
@@ -39,9 +40,14 @@ public final class Threads implements AutoCloseable {
 
   /** Threads of the node with this id. */
   public Threads(String nodeId) {
-    this.prefix = "quorate-" + nodeId + "-";
+    this.prefix = PREFIX + nodeId + "-";
     ClassLoader context = Thread.currentThread().getContextClassLoader();
     this.application = context != null ? context : Threads.class.getClassLoader();
+  }
+
+  /** Whether a thread is named as those of a node are. */
+  public static boolean isOfANode(Thread thread) {
+    return thread.getName().startsWith(PREFIX);
   }
 
   /** One thread that runs tasks in order; use for work that must never be concurrent. */
