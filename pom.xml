@@ -70,6 +70,7 @@
     <cdi-api.version>4.0.1</cdi-api.version>
     <inject-api.version>2.0.1</inject-api.version>
     <concurrent-api.version>3.0.3</concurrent-api.version>
+    <servlet-api.version>6.0.0</servlet-api.version>
     <microprofile-config.version>3.1</microprofile-config.version>
     <microprofile-health.version>4.0.1</microprofile-health.version>
     <microprofile-metrics.version>5.1.0</microprofile-metrics.version>

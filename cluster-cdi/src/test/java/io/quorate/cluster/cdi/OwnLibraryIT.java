@@ -7,12 +7,15 @@ package io.quorate.cluster.cdi;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotSame;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import jakarta.enterprise.inject.se.SeContainer;
 import jakarta.enterprise.inject.se.SeContainerInitializer;
 import java.io.File;
+import java.lang.ref.WeakReference;
 import java.net.URL;
 import java.net.URLClassLoader;
+import java.nio.LongBuffer;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -25,18 +28,44 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * An application with the library and its engines in its own archive, as in {@code WEB-INF/lib}: no
- * thread holds its class loader after it stopped.
+ * An application with the library and its engines in its own archive, as in {@code WEB-INF/lib}:
+ * nothing holds its class loader after it stopped.
  */
 class OwnLibraryIT {
   private static final List<String> OF_THE_SERVER =
       List.of(
-          "java.", "javax.", "jdk.", "sun.", "jakarta.", "org.jboss.", "org.slf4j.", "org.junit.");
+          "java.",
+          "javax.",
+          "jdk.",
+          "sun.",
+          "jakarta.",
+          "org.jboss.",
+          "org.glassfish.",
+          "org.slf4j.",
+          "org.junit.");
 
   @TempDir Path directory;
 
   @Test
-  void applicationWithItsOwnLibrary_leavesNoThread() throws Exception {
+  void applicationWithItsOwnLibrary_leavesNoThreadAndIsCollected() throws Exception {
+    WeakReference<ClassLoader> loader = runOnce();
+    await("the application's class loader is collected")
+        .atMost(Duration.ofSeconds(20))
+        .until(
+            () -> {
+              collectSoftReferencesToo();
+              return loader.refersTo(null);
+            });
+  }
+
+  /** Caches with soft references are no leak; the JVM clears them before it refuses memory. */
+  private static void collectSoftReferencesToo() {
+    int wholeHeap = Math.toIntExact(Runtime.getRuntime().maxMemory() / Long.BYTES);
+    assertThrows(OutOfMemoryError.class, () -> LongBuffer.allocate(wholeHeap));
+  }
+
+  /** In a method of its own, so that no local variable keeps the class loader. */
+  private WeakReference<ClassLoader> runOnce() throws Exception {
     Path jar =
         Archive.jar(
             directory.resolve("own.jar"), "annotated", Accounts.class, Accounts.Deposit.class);
@@ -46,7 +75,10 @@ class OwnLibraryIT {
     try (ChildFirst loader = new ChildFirst(jar, before)) {
       Thread.currentThread().setContextClassLoader(loader);
       try (SeContainer application =
-          SeContainerInitializer.newInstance().setClassLoader(loader).initialize()) {
+          SeContainerInitializer.newInstance()
+              .addProperty("org.jboss.weld.se.shutdownHook", false)
+              .setClassLoader(loader)
+              .initialize()) {
         Class<?> type = loader.loadClass(ApplicationNode.class.getName());
         assertNotSame(ApplicationNode.class, type);
         Object node = application.select(type).get();
@@ -56,6 +88,7 @@ class OwnLibraryIT {
           .atMost(Duration.ofSeconds(20))
           .pollInterval(200, TimeUnit.MILLISECONDS)
           .untilAsserted(() -> assertEquals(Set.of(), threadsOf(loader)));
+      return new WeakReference<>(loader);
     } finally {
       Thread.currentThread().setContextClassLoader(before);
       configuration.keySet().forEach(System::clearProperty);

@@ -6,25 +6,33 @@ package io.quorate.cluster.cdi;
 
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.cluster.Cluster;
 import io.quorate.cluster.ReadConsistency;
+import io.quorate.cluster.cdi.metrics.GaugeRegistry;
+import jakarta.enterprise.inject.Any;
 import jakarta.enterprise.inject.se.SeContainer;
 import jakarta.enterprise.inject.se.SeContainerInitializer;
 import java.io.IOException;
+import java.lang.management.ManagementFactory;
 import java.lang.ref.WeakReference;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
+import javax.management.ObjectName;
 import org.eclipse.microprofile.config.spi.ConfigProviderResolver;
+import org.eclipse.microprofile.health.HealthCheck;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -34,7 +42,14 @@ import org.junit.jupiter.api.io.TempDir;
  * library and its engines are above that loader, as in a server's shared library.
  */
 class RedeploymentIT {
-  private static final Class<?>[] CLASSES = {Accounts.class, Accounts.Deposit.class};
+  private static final Class<?>[] CLASSES = {
+    Accounts.class,
+    Accounts.Deposit.class,
+    Teller.class,
+    Teller.Api.class,
+    Teller.Handler.class,
+    Nothing.class
+  };
   private static final Duration PATIENCE = Duration.ofSeconds(20);
 
   @TempDir Path directory;
@@ -54,8 +69,14 @@ class RedeploymentIT {
     Path jar = Archive.jar(directory.resolve("application.jar"), "annotated", CLASSES);
     Map<String, String> configuration = Container.alone();
     LiveHeap heap = new LiveHeap();
+    Set<ObjectName> beans = engineBeans();
+    Teller.Heard.MESSAGES.clear();
+    Teller.Heard.LEADERS.clear();
     for (int i = 1; i <= times + 1; i++) {
       WeakReference<ClassLoader> loader = runOnce(jar, configuration, i);
+      assertHandledOnce(i);
+      assertEquals(Map.of(), GaugeRegistry.values(), "metrics that are left");
+      assertEquals(beans, engineBeans(), "MBeans that are left");
       await("our threads have ended").atMost(PATIENCE).until(() -> ourThreads().isEmpty());
       for (String key :
           new String[] {"membership.bind-address", "raft.address", "management.address"}) {
@@ -72,6 +93,34 @@ class RedeploymentIT {
       heap.measure();
     }
     heap.assertBackAtTheStart();
+  }
+
+  private static void assertHandledOnce(int rounds) {
+    assertEquals(Collections.nCopies(rounds, "hello"), Teller.Heard.MESSAGES);
+    assertEquals(Collections.nCopies(rounds, "n1"), Teller.Heard.LEADERS);
+  }
+
+  private static void assertRegisteredOnce(SeContainer application) {
+    assertEquals(
+        List.of("quorate-live", "quorate-ready", "quorate-started"),
+        application.select(HealthCheck.class, Any.Literal.INSTANCE).stream()
+            .map(check -> check.call().getName())
+            .filter(name -> name.startsWith("quorate-"))
+            .sorted()
+            .toList());
+    await("the metric counts this deployment's write")
+        .atMost(PATIENCE)
+        .untilAsserted(
+            () ->
+                assertEquals(
+                    1.0, GaugeRegistry.values().get("quorate_writes_total{outcome=committed}")));
+    assertNotEquals(Set.of(), engineBeans());
+  }
+
+  private static Set<ObjectName> engineBeans() {
+    return ManagementFactory.getPlatformMBeanServer().queryNames(null, null).stream()
+        .filter(name -> name.getDomain().matches("(?i).*(ratis|jgroups|quorate).*"))
+        .collect(Collectors.toSet());
   }
 
   private static Set<String> threadsOf(WeakReference<ClassLoader> loader) {
@@ -109,6 +158,7 @@ class RedeploymentIT {
           SeContainerInitializer.newInstance()
               // Weld's own hook keeps the class loader of the first application for ever.
               .addProperty("org.jboss.weld.se.shutdownHook", false)
+              .addBeanClasses(GaugeRegistry.class)
               .setClassLoader(loader)
               .initialize()) {
         Cluster cluster = application.select(Cluster.class).get();
@@ -125,6 +175,9 @@ class RedeploymentIT {
                 .get(20, TimeUnit.SECONDS)
                 .value(),
             "the state is that of the deployment before, and one more");
+        assertRegisteredOnce(application);
+        ((Runnable) application.select(loader.loadClass(Teller.class.getName())).get()).run();
+        await().atMost(PATIENCE).untilAsserted(() -> assertHandledOnce(expected));
       }
       releaseConfiguration(loader);
       return new WeakReference<>(loader);

@@ -48,7 +48,7 @@ public class GaugeRegistry {
   }
 
   /** The values by name and labels. */
-  static Map<String, Double> values() {
+  public static Map<String, Double> values() {
     return GAUGES.entrySet().stream()
         .collect(
             Collectors.toMap(
