@@ -115,6 +115,9 @@ class RedeploymentIT {
                 assertEquals(
                     1.0, GaugeRegistry.values().get("quorate_writes_total{outcome=committed}")));
     assertNotEquals(Set.of(), engineBeans());
+    assertTrue(
+        engineBeans().stream().noneMatch(name -> name.getDomain().equals("ratis")),
+        "the engine's metrics are not MBeans, which it may fail to remove");
   }
 
   private static Set<ObjectName> engineBeans() {

@@ -4,6 +4,7 @@
  */
 package io.quorate.cluster.impl.consensus;
 
+import org.apache.ratis.metrics.MetricRegistries;
 import org.apache.ratis.util.ExitUtils;
 
 /**
@@ -13,6 +14,7 @@ import org.apache.ratis.util.ExitUtils;
  */
 final class Guest {
   private static final Object LOCK = new Object();
+  private static boolean hasReporter;
 
   private Guest() {}
 
@@ -25,6 +27,19 @@ final class Guest {
       ExitUtils.setTerminateOnUncaughtException(false);
       Thread.setDefaultUncaughtExceptionHandler(hosts);
       EngineTimer.install();
+      keepMetricsOutOfJmx();
     }
+  }
+
+  /**
+   * Without a reporter the engine makes an MBean of each of its metrics. One that is first counted
+   * while its connection closes stays registered, and keeps the library's class loader.
+   */
+  private static void keepMetricsOutOfJmx() {
+    MetricRegistries registries = MetricRegistries.global();
+    if (!hasReporter && registries.getMetricRegistries().isEmpty()) {
+      registries.addReporterRegistration(started -> {}, stopped -> {});
+    }
+    hasReporter = true;
   }
 }
