@@ -6,6 +6,7 @@ package io.quorate.cluster.impl;
 
 import io.quorate.cluster.ConfigKeys;
 import io.quorate.cluster.impl.consensus.RaftView;
+import io.quorate.cluster.impl.delivery.NodeSubscriptions;
 import io.quorate.cluster.impl.state.Tables;
 import io.quorate.cluster.impl.topics.TopicCommand;
 import java.time.Duration;
@@ -56,10 +57,15 @@ final class TopicDuties {
   }
 
   private void register(int level) {
-    if (delivering && !parts.delivery().isStreamedElsewhere()) {
+    NodeSubscriptions subscriptions = parts.delivery().subscriptions();
+
+    if (delivering && !subscriptions.isStreamedElsewhere()) {
+      if (level >= Tables.PAUSE_LEVEL) {
+        subscriptions.pauseChange().ifPresent(this::propose);
+      }
       return;
     }
-    Optional<TopicCommand> wanted = parts.delivery().registration();
+    Optional<TopicCommand> wanted = subscriptions.registration();
     if (wanted.isPresent() && level < levelOf(wanted.get())) {
       return;
     }
@@ -67,12 +73,16 @@ final class TopicDuties {
       return;
     }
     if (wanted.isPresent()) {
-      LOG.debug("{}: subscribing: {}", parts.nodeId(), wanted.get());
-      registering = parts.publications().write(wanted.get(), timeout);
+      propose(wanted.get());
     } else if (!delivering) {
       delivering = true;
       parts.delivery().start();
     }
+  }
+
+  private void propose(TopicCommand command) {
+    LOG.debug("{}: subscribing: {}", parts.nodeId(), command);
+    registering = parts.publications().write(command, timeout);
   }
 
   private static int levelOf(TopicCommand command) {

@@ -14,16 +14,26 @@ import org.eclipse.microprofile.config.Config;
 record Attributes(String channel, Config config) {
   static final String TOPIC = "topic";
   static final String SUBSCRIPTION = "subscription";
+  static final String ENABLED = "enabled";
   static final String START = "start";
   static final String PAYLOAD_TYPE = "payload-type";
 
   Optional<String> value(String attribute) {
+    return value(attribute, String.class);
+  }
+
+  private <T> Optional<T> value(String attribute, Class<T> type) {
     return config
-        .getOptionalValue(key(attribute), String.class)
-        .or(
-            () ->
-                config.getOptionalValue(
-                    "mp.messaging.connector.quorate." + attribute, String.class));
+        .getOptionalValue(key(attribute), type)
+        .or(() -> config.getOptionalValue("mp.messaging.connector.quorate." + attribute, type));
+  }
+
+  boolean isEnabled() {
+    return value(ENABLED, Boolean.class).orElse(true);
+  }
+
+  String topic() {
+    return value(TOPIC).orElse(channel);
   }
 
   /** The key of an attribute. */

@@ -9,11 +9,13 @@ import io.quorate.cluster.spi.HandlerDefinition;
 import io.quorate.cluster.spi.TopicDefinition;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.StreamSupport;
 import org.eclipse.microprofile.config.Config;
 import org.eclipse.microprofile.reactive.messaging.Message;
 import org.eclipse.microprofile.reactive.streams.operators.PublisherBuilder;
+import org.eclipse.microprofile.reactive.streams.operators.ReactiveStreams;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,6 +27,7 @@ final class IncomingChannels {
   private static final String SUFFIX = ".connector";
 
   private final Map<String, IncomingChannel> channels = new TreeMap<>();
+  private final Map<String, String> patterns = new TreeMap<>();
   private final HandlerDefinition.Builder definition =
       HandlerDefinition.named("reactive-messaging");
 
@@ -48,15 +51,19 @@ final class IncomingChannels {
   }
 
   private void add(Attributes attributes) {
-    IncomingChannel channel = new IncomingChannel();
+    IncomingChannel channel = new IncomingChannel(attributes.channel());
     channels.put(attributes.channel(), channel);
+    if (!attributes.isEnabled()) {
+      return; // A runtime that does not know the attribute gets a stream without messages.
+    }
+    patterns.put(attributes.channel(), attributes.topic());
     definition.onTopic(
         new TopicDefinition(
-            attributes.value(Attributes.TOPIC).orElse(attributes.channel()),
+            attributes.topic(),
             attributes.value(Attributes.SUBSCRIPTION).orElse("channel-" + attributes.channel()),
             start(attributes),
             payloadType(attributes),
-            channel::deliver));
+            channel));
   }
 
   private static TopicStart start(Attributes attributes) {
@@ -83,7 +90,12 @@ final class IncomingChannels {
 
   /** The subscriptions of all; null if there is none. */
   @Nullable HandlerDefinition definition() {
-    return channels.isEmpty() ? null : definition.build();
+    return patterns.isEmpty() ? null : definition.build();
+  }
+
+  /** The topic or pattern that a channel reads, if it is one of these. */
+  Optional<String> pattern(String channel) {
+    return Optional.ofNullable(patterns.get(channel));
   }
 
   PublisherBuilder<Message<?>> publisher(String name) {
@@ -92,6 +104,6 @@ final class IncomingChannels {
       throw new IllegalArgumentException(
           PREFIX + name + SUFFIX + " must be quorate when the application starts");
     }
-    return channel.publisher();
+    return ReactiveStreams.fromPublisher(channel);
   }
 }

@@ -5,51 +5,184 @@
 package io.quorate.cluster.messaging;
 
 import io.quorate.cluster.Cluster;
+import io.quorate.cluster.ClusterException;
+import io.quorate.cluster.ClusterException.Code;
+import io.quorate.cluster.OutcomeUnknownException;
+import io.quorate.cluster.PublishOptions;
+import io.quorate.cluster.PublishReceipt;
+import io.quorate.cluster.TopicPattern;
+import io.quorate.cluster.spi.HandledTopic;
+import io.quorate.cluster.spi.LogCode;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import org.eclipse.microprofile.reactive.messaging.Message;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Publishes what goes out, one message after the other: while the topic's window is full, nothing
- * more is asked for. Safe for use from any thread.
+ * Publishes what goes out, one message after the other, each until it is committed or cannot ever
+ * be; nothing more is asked for meanwhile. Safe for use from any thread.
  */
 final class OutgoingChannel {
   private static final Logger LOG = LoggerFactory.getLogger(OutgoingChannel.class);
 
+  /** Refusals that waiting does not end. */
+  private static final Set<Code> FINAL =
+      EnumSet.of(
+          Code.BAD_TOPIC,
+          Code.BAD_PAYLOAD,
+          Code.TOO_LARGE,
+          Code.TOO_MANY_TOPICS,
+          Code.CALLED_FROM_APPLY,
+          Code.CANNOT_START,
+          Code.HALTED,
+          Code.CLOSED);
+
   private final String name;
   private final String topic;
+  private final Optional<String> source;
   private final Cluster cluster;
+  private final Executor retries;
+  private final Standstill standstill;
+  private final String keyPrefix = UUID.randomUUID() + "/";
+  private final AtomicLong sent = new AtomicLong();
 
-  OutgoingChannel(String name, String topic, Cluster cluster) {
+  /**
+   * A channel to a topic.
+   *
+   * @param sources the topics and patterns whose messages are processed into this channel's
+   * @param retries runs a task after a pause
+   */
+  OutgoingChannel(
+      String name, String topic, List<String> sources, Cluster cluster, Executor retries) {
     this.name = name;
     this.topic = topic;
+    this.source =
+        sources.stream().anyMatch(each -> new TopicPattern(each).matches(topic))
+            ? Optional.of(topic)
+            : sources.stream().findFirst();
     this.cluster = cluster;
+    this.retries = retries;
+    this.standstill = new Standstill(cluster, topic);
   }
 
-  /** Completes when the message is committed and acknowledged, or has failed and was refused. */
+  /** Completes when the message is acknowledged or refused. Never fails: that ends the stream. */
   CompletionStage<Message<?>> publish(Message<?> message) {
     return cluster
         .ready()
-        .thenCompose(ready -> cluster.publish(topic, message.getPayload()))
-        .handle((receipt, failure) -> failure == null ? message.ack() : refuse(message, failure))
+        .thenCompose(ready -> new Publication(message).attempt())
+        .handle(
+            (receipt, failure) -> failure == null ? message.ack() : refuse(message, cause(failure)))
         .thenCompose(Function.identity())
-        .thenApply(done -> message);
+        .handle(
+            (done, failure) -> {
+              if (failure != null) {
+                LOG.warn(
+                    "{}: ack or nack of a message of channel {} failed",
+                    cluster.nodeId(),
+                    name,
+                    cause(failure));
+              }
+              return message;
+            });
   }
 
-  private CompletionStage<Void> refuse(Message<?> message, Throwable failure) {
-    Throwable cause =
-        failure instanceof CompletionException && failure.getCause() != null
-            ? failure.getCause()
-            : failure;
+  private CompletionStage<Void> refuse(Message<?> message, Throwable cause) {
     LOG.warn(
-        "{}: a message of channel {} was not published to {}",
+        "{}: {} channel {} gives up a message for {}",
         cluster.nodeId(),
+        LogCode.MESSAGE_FAILED,
         name,
         topic,
         cause);
     return message.nack(cause);
+  }
+
+  private static Throwable cause(Throwable failure) {
+    return failure instanceof CompletionException && failure.getCause() != null
+        ? failure.getCause()
+        : failure;
+  }
+
+  /** The attempts for one message, one at a time; its key lets only one of them count. */
+  private final class Publication {
+    private final Message<?> message;
+    private final PublishOptions options =
+        PublishOptions.DEFAULT.withIdempotencyKey(keyPrefix + sent.incrementAndGet());
+    private final CompletableFuture<PublishReceipt> committed = new CompletableFuture<>();
+    private Optional<Throwable> unknownOutcome = Optional.empty();
+    private Optional<String> handled = source.or(HandledTopic::current);
+    private boolean waiting;
+
+    Publication(Message<?> message) {
+      this.message = message;
+    }
+
+    CompletionStage<PublishReceipt> attempt() {
+      try {
+        CompletionStage<PublishReceipt> attempt =
+            handled.isPresent() ? HandledTopic.call(handled.get(), this::send) : send();
+        attempt.whenComplete(
+            (receipt, failure) -> {
+              if (failure == null) {
+                committed.complete(receipt);
+              } else {
+                retry(cause(failure));
+              }
+            });
+      } catch (Exception e) {
+        giveUp(e);
+      }
+      return committed;
+    }
+
+    private CompletionStage<PublishReceipt> send() {
+      return cluster.publish(topic, message.getPayload(), options);
+    }
+
+    private void retry(Throwable failure) {
+      if (failure instanceof OutcomeUnknownException) {
+        unknownOutcome = Optional.of(failure);
+      }
+      if (!(failure instanceof ClusterException known) || FINAL.contains(known.code())) {
+        giveUp(failure);
+        return;
+      }
+      if (known.code() == Code.WINDOW_FULL && standstill.isLong()) {
+        if (source.equals(Optional.of(topic))) {
+          giveUp(failure); // The topic can keep no more, and all of that waits for this processor.
+          return;
+        }
+        handled = Optional.of(topic);
+      }
+      if (!waiting) {
+        waiting = true;
+        LOG.info(
+            "{}: channel {} waits and tries again: {}",
+            cluster.nodeId(),
+            name,
+            failure.getMessage());
+      }
+      try {
+        retries.execute(this::attempt);
+      } catch (RejectedExecutionException e) {
+        giveUp(failure);
+      }
+    }
+
+    /** That the last attempt was not committed says nothing of an earlier one. */
+    private void giveUp(Throwable failure) {
+      committed.completeExceptionally(unknownOutcome.orElse(failure));
+    }
   }
 }

@@ -6,9 +6,15 @@ package io.quorate.cluster.messaging;
 
 import io.quorate.cluster.Cluster;
 import io.quorate.cluster.spi.HandlerDefinition;
+import jakarta.annotation.PreDestroy;
 import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.enterprise.inject.Instance;
 import jakarta.enterprise.inject.Produces;
 import jakarta.inject.Inject;
+import java.util.Optional;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
 import org.eclipse.microprofile.config.Config;
 import org.eclipse.microprofile.reactive.messaging.Message;
 import org.eclipse.microprofile.reactive.messaging.spi.Connector;
@@ -28,8 +34,20 @@ import org.jspecify.annotations.Nullable;
 @ApplicationScoped
 @Connector("quorate")
 public class QuorateConnector implements IncomingConnectorFactory, OutgoingConnectorFactory {
+  private static final long RETRY_MILLIS = 100;
+
   private final IncomingChannels incoming;
   private final Cluster cluster;
+  private Processors processors = new Processors();
+
+  /** Has a thread from the first retry on. */
+  private final ScheduledExecutorService timer =
+      Executors.newSingleThreadScheduledExecutor(
+          task -> {
+            Thread thread = new Thread(task, "quorate-channel-retry");
+            thread.setDaemon(true);
+            return thread;
+          });
 
   /** Made by the container, with the configuration of all channels and the node. */
   @Inject
@@ -43,6 +61,17 @@ public class QuorateConnector implements IncomingConnectorFactory, OutgoingConne
   QuorateConnector() {
     this.incoming = null;
     this.cluster = null;
+  }
+
+  @Inject
+  void findProcessors(Instance<Processors> extension) {
+    extension.forEach(found -> processors = found);
+  }
+
+  /** Retries that are due still run, and find the node closed. */
+  @PreDestroy
+  void close() {
+    timer.shutdown();
   }
 
   /** The subscriptions of all incoming channels, for the node; null if there are none. */
@@ -61,7 +90,14 @@ public class QuorateConnector implements IncomingConnectorFactory, OutgoingConne
     String name = name(config);
     OutgoingChannel channel =
         new OutgoingChannel(
-            name, config.getOptionalValue(Attributes.TOPIC, String.class).orElse(name), cluster);
+            name,
+            config.getOptionalValue(Attributes.TOPIC, String.class).orElse(name),
+            processors.upstreamOf(name).stream()
+                .map(incoming::pattern)
+                .flatMap(Optional::stream)
+                .toList(),
+            cluster,
+            task -> timer.schedule(task, RETRY_MILLIS, TimeUnit.MILLISECONDS));
     return ReactiveStreams.<Message<?>>builder().flatMapCompletionStage(channel::publish).ignore();
   }
 

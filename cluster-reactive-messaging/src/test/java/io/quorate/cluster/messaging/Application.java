@@ -12,6 +12,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import org.eclipse.microprofile.config.ConfigProvider;
+import org.eclipse.microprofile.config.spi.ConfigProviderResolver;
 
 /** An application in Weld SE with SmallRye Reactive Messaging and a node of its own, in memory. */
 final class Application implements AutoCloseable {
@@ -39,6 +41,8 @@ final class Application implements AutoCloseable {
           SeContainerInitializer.newInstance().addBeanClasses(beans).initialize());
     } finally {
       values.keySet().forEach(System::clearProperty);
+      // It would remember the names of these channels for the next application.
+      ConfigProviderResolver.instance().releaseConfig(ConfigProvider.getConfig());
     }
   }
 

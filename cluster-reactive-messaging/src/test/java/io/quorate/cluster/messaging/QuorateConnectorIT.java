@@ -99,7 +99,7 @@ class QuorateConnectorIT {
     return Application.text("docs/guides/reactive-messaging.md");
   }
 
-  /** Those of this class and those of the guide: names that were there once stay known. */
+  /** Those of this class and those of the guide. */
   private static Map<String, String> channels() throws IOException {
     Properties page = new Properties();
     page.load(new StringReader(Application.block(guide(), "properties")));

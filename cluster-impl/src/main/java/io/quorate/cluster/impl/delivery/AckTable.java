@@ -71,7 +71,7 @@ final class AckTable {
 
   /** Whether a subscriber holds publishers back. */
   boolean holds(Subscriber subscriber) {
-    return !subscriber.isDurable() && live.test(subscriber.nodeId());
+    return !subscriber.isDurable() && live.test(subscriber.nodeId()) && !table.isPaused(subscriber);
   }
 
   /** The lowest position of live nodes that read a topic, or {@link #NOBODY}. */

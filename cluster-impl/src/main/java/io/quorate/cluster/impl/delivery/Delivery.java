@@ -21,7 +21,6 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
@@ -33,6 +32,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -50,6 +50,7 @@ public final class Delivery implements TopicListener {
   private final AckExchange exchange;
   private final PublishWindow window;
   private final DeliveryFigures figures;
+  private final NodeSubscriptions subscriptions;
   private final Dispatchers dispatchers;
   private final DurableReaders readers;
   private final Runnable handlersWait;
@@ -93,6 +94,7 @@ public final class Delivery implements TopicListener {
     this.threads = threads;
     this.replicatedNanos = System.nanoTime() - settings.cursorInterval().toNanos();
     this.live = live;
+    this.subscriptions = new NodeSubscriptions(settings.nodeId(), table, subscriptions);
     this.acks = new AckTable(table, live);
     this.cursors = new Cursors(table, acks, limits, settings.effectiveExpiry(), link, clock);
     this.exchange = new AckExchange(acks, link, cursors, scheduler);
@@ -151,17 +153,12 @@ public final class Delivery implements TopicListener {
 
   /** Which subscriptions of this node do not get on, and why. */
   public List<String> problems() {
-    return dispatchers.problems();
+    return Stream.concat(subscriptions.problems(), dispatchers.problems().stream()).toList();
   }
 
-  /** What this node has to have registered before it delivers, if that is not what is. */
-  public Optional<TopicCommand> registration() {
-    return dispatchers.registration();
-  }
-
-  /** Whether the log still knows this node as a durable subscriber, as which it read before. */
-  public boolean isStreamedElsewhere() {
-    return dispatchers.isStreamedElsewhere();
+  /** What this node has to have registered before it delivers. */
+  public NodeSubscriptions subscriptions() {
+    return subscriptions;
   }
 
   /** Delivers what members that hold the log send, as this node does not. */

@@ -40,8 +40,6 @@ final class Dispatcher {
   private static final int RUNNING = 1;
   private static final int AGAIN = 2;
 
-  private static final ThreadLocal<String> HANDLED = new ThreadLocal<>();
-
   private final DeliverySettings settings;
   private final String topic;
   private final BoundTopic subscription;
@@ -73,16 +71,6 @@ final class Dispatcher {
     this.inHand = new InHand(settings.nodeId(), subscription.name(), topic);
   }
 
-  /** Whether the calling thread is in a handler of a topic. */
-  static boolean isHandling(String topic) {
-    return topic.equals(HANDLED.get());
-  }
-
-  /** Whether the calling thread is in a handler of any topic. */
-  static boolean isHandling() {
-    return HANDLED.get() != null;
-  }
-
   /** There may be a message; cheap. */
   void signal() {
     if (state.getAndSet(AGAIN) == IDLE) {
@@ -112,7 +100,7 @@ final class Dispatcher {
 
   /** Why it does not get on, if it does not. */
   Optional<String> problem() {
-    return inHand.problem(System.nanoTime());
+    return subscription.isPaused() ? Optional.empty() : inHand.problem(System.nanoTime());
   }
 
   AckCell cell() {
@@ -129,7 +117,6 @@ final class Dispatcher {
   }
 
   private void run() {
-    HANDLED.set(topic);
     do {
       state.set(RUNNING);
       try {
@@ -189,8 +176,10 @@ final class Dispatcher {
 
   /** Until it is handled; false if the node closes before. */
   private boolean deliver(StoredMessage message) throws InterruptedException {
-    inHand.began(message.seq(), System.nanoTime());
     for (int deliveries = 1; ; deliveries++) {
+      if (!awaitResumed(message.seq())) {
+        return false;
+      }
       counts.broadcast.increment();
       TopicMessage delivery = message.delivery(deliveries);
       Throwable failure;
@@ -235,6 +224,18 @@ final class Dispatcher {
         return false;
       }
     }
+  }
+
+  /** Waits while the subscription is paused, which is no delivery; false if the node closes. */
+  private boolean awaitResumed(long seq) throws InterruptedException {
+    while (subscription.isPaused()) {
+      inHand.ended();
+      if (closed.await(settings.retry().toMillis(), TimeUnit.MILLISECONDS)) {
+        return false;
+      }
+    }
+    inHand.began(seq, System.nanoTime());
+    return true;
   }
 
   /** A handler may leave its thread interrupted, which is not meant for what comes after it. */

@@ -7,14 +7,10 @@ package io.quorate.cluster.impl.delivery;
 import io.quorate.cluster.impl.format.Publication;
 import io.quorate.cluster.impl.handlers.BoundTopic;
 import io.quorate.cluster.impl.topics.Cursor;
-import io.quorate.cluster.impl.topics.StartPoint;
 import io.quorate.cluster.impl.topics.Subscriber;
 import io.quorate.cluster.impl.topics.Topic;
-import io.quorate.cluster.impl.topics.TopicCommand;
-import io.quorate.cluster.impl.topics.TopicSubscription;
 import io.quorate.cluster.impl.topics.TopicTable;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -60,43 +56,6 @@ final class Dispatchers {
     this.deadLetters = deadLetters;
     this.streams = streams;
     this.threads = threads;
-  }
-
-  /** What this node has to have registered, if that is not what is. */
-  Optional<TopicCommand> registration() {
-    List<TopicSubscription> wanted =
-        subscriptions.stream()
-            .map(
-                each ->
-                    new TopicSubscription(
-                        subscriber(each), each.pattern(), StartPoint.of(each.start())))
-            .sorted(Comparator.comparing(TopicSubscription::subscriber))
-            .toList();
-    if (isStreamedElsewhere()) {
-      return Optional.of(
-          new TopicCommand.TakeOver(
-              settings.nodeId(),
-              wanted,
-              wanted.stream().map(each -> streamId(each.subscriber().name())).toList()));
-    }
-    List<TopicSubscription> registered =
-        table.subscriptions().stream()
-            .filter(each -> each.subscriber().nodeId().equals(settings.nodeId()))
-            .toList();
-    return wanted.equals(registered)
-        ? Optional.empty()
-        : Optional.of(new TopicCommand.SetSubscriptions(settings.nodeId(), wanted));
-  }
-
-  /** Whether the log knows this node as a durable subscriber, as which it read before. */
-  boolean isStreamedElsewhere() {
-    return subscriptions.stream()
-        .map(each -> Subscriber.durable(streamId(each.name())))
-        .anyMatch(each -> table.subscription(each).isPresent());
-  }
-
-  private String streamId(String subscription) {
-    return StreamedSubscriptions.idOf(settings.nodeId(), subscription);
   }
 
   private Subscriber subscriber(BoundTopic subscription) {

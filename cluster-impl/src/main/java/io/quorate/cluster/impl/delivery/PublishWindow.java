@@ -10,12 +10,14 @@ import io.quorate.cluster.impl.threads.Deadlines;
 import io.quorate.cluster.impl.topics.Topic;
 import io.quorate.cluster.impl.topics.TopicLimits;
 import io.quorate.cluster.impl.topics.TopicTable;
+import io.quorate.cluster.spi.HandledTopic;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -93,10 +95,11 @@ public final class PublishWindow implements Publishers {
       Duration timeout,
       Function<Duration, CompletableFuture<T>> sending,
       ToLongFunction<T> seq) {
-    if (Dispatcher.isHandling(topic)) {
+    Optional<String> handled = HandledTopic.current();
+    if (handled.isPresent() && handled.get().equals(topic)) {
       return hasSpace(topic) ? sending.apply(timeout) : full(topic);
     }
-    Lane lane = new Lane(topic, Dispatcher.isHandling());
+    Lane lane = new Lane(topic, handled.isPresent());
     while (true) {
       Gate gate = gates.computeIfAbsent(lane, Gate::new);
       Held<T> held = new Held<>(gate, System.nanoTime() + timeout.toNanos(), sending, seq);

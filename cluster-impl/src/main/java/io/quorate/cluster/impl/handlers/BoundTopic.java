@@ -9,12 +9,14 @@ import io.quorate.cluster.TopicMessage;
 import io.quorate.cluster.TopicPattern;
 import io.quorate.cluster.TopicStart;
 import io.quorate.cluster.spi.CallScope;
+import io.quorate.cluster.spi.HandledTopic;
 import io.quorate.cluster.spi.HandlerDefinition;
 import io.quorate.cluster.spi.PayloadCodec;
 import io.quorate.cluster.spi.TopicDefinition;
 import io.quorate.cluster.spi.TopicGapInvoker;
 import java.lang.reflect.Type;
 import java.util.Optional;
+import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -75,9 +77,20 @@ public record BoundTopic(
         : json.decodeExact(message.payload(), type);
   }
 
+  /** Why it takes no messages at present. */
+  public Optional<String> pauseReason() {
+    return definition.invoker().pauseReason();
+  }
+
+  /** Whether it takes no messages at present. */
+  public boolean isPaused() {
+    return pauseReason().isPresent();
+  }
+
   /** Hands a message over; what the body throws asks for it again. */
   public void invoke(@Nullable Object payload, TopicMessage message) throws Exception {
-    scope.message(
+    handle(
+        message.topic(),
         () -> {
           definition.invoker().invoke(payload, message);
           return null;
@@ -89,11 +102,17 @@ public record BoundTopic(
     if (gap.isEmpty()) {
       return false;
     }
-    scope.message(
+    handle(
+        missing.topic(),
         () -> {
           gap.get().invoke(missing);
           return null;
         });
     return true;
+  }
+
+  /** The scope may run the body on a thread of the container. */
+  private void handle(String topic, Callable<@Nullable Object> body) throws Exception {
+    scope.message(() -> HandledTopic.call(topic, body));
   }
 }

@@ -10,7 +10,7 @@ import io.quorate.cluster.impl.consensus.SnapshotImage;
 import io.quorate.cluster.impl.format.ForcedOutput;
 import io.quorate.cluster.impl.format.SnapshotWriter;
 import io.quorate.cluster.impl.handlers.HandlerRegistry;
-import io.quorate.cluster.impl.topics.TopicTable;
+import io.quorate.cluster.impl.topics.TopicTableImage;
 import io.quorate.cluster.spi.HandlerDefinition;
 import io.quorate.cluster.spi.SnapshotBody;
 import java.io.BufferedInputStream;
@@ -76,7 +76,7 @@ final class StateSnapshot implements SnapshotImage {
         snapshot.inMemory(SHAPES, tables.shapes()::save);
       }
       if (tables.featureLevel() >= Tables.TOPICS_LEVEL) {
-        TopicTable.Image topics = tables.topics().capture();
+        TopicTableImage topics = tables.topics().capture();
         snapshot.parts.add(new Part(TOPICS, topics.version(), out -> save(topics, out)));
       }
       for (HandlerDefinition handler : handlers.handlers()) {
@@ -97,7 +97,7 @@ final class StateSnapshot implements SnapshotImage {
     parts.add(new Part(name, VERSION, bytes::writeTo));
   }
 
-  private static void save(TopicTable.Image topics, OutputStream out) throws IOException {
+  private static void save(TopicTableImage topics, OutputStream out) throws IOException {
     DataOutputStream data = new DataOutputStream(out);
     topics.save(data);
     data.flush();

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 /** The replicated state that is the product's own. Confined to the apply thread but where said. */
 public final class Tables {
   /** The newest feature level that this version understands. */
-  public static final int MAX_FEATURE_LEVEL = 8;
+  public static final int MAX_FEATURE_LEVEL = 9;
 
   /** The feature level from which on there are topics. */
   public static final int TOPICS_LEVEL = 2;
@@ -42,6 +42,9 @@ public final class Tables {
 
   /** The level from which on a null text or {@code byte[]} is not written as an empty one. */
   private static final int NULLS_LEVEL = 8;
+
+  /** The level from which on subscriptions of nodes can be paused. */
+  public static final int PAUSE_LEVEL = 9;
 
   private final SessionTable sessions = new SessionTable();
   private final OperationTable operations = new OperationTable();

@@ -41,6 +41,9 @@ public sealed interface TopicCommand {
   record TakeOver(String nodeId, List<TopicSubscription> subscriptions, List<String> durable)
       implements TopicCommand {}
 
+  /** Which subscriptions of a node are paused; its others are not. From feature level 9. */
+  record SetPaused(String nodeId, List<String> names) implements TopicCommand {}
+
   /** Registers a durable subscriber. */
   record Subscribe(TopicSubscription subscription) implements TopicCommand {}
 
@@ -75,6 +78,7 @@ public sealed interface TopicCommand {
       case Publish command -> PUBLISH;
       case SetSubscriptions command -> "set-subscriptions";
       case TakeOver command -> "take-over-subscriptions";
+      case SetPaused command -> "set-paused-subscriptions";
       case Subscribe command -> "subscribe";
       case Unsubscribe command -> "unsubscribe";
       case SeeSubscribers command -> "see-subscribers";
@@ -91,6 +95,7 @@ public sealed interface TopicCommand {
       case PUBLISH,
           "set-subscriptions",
           "take-over-subscriptions",
+          "set-paused-subscriptions",
           "subscribe",
           "unsubscribe",
           "see-subscribers",
@@ -127,6 +132,10 @@ public sealed interface TopicCommand {
             command.subscriptions().get(i).save(out);
             out.writeUTF(command.durable().get(i));
           }
+        }
+        case SetPaused command -> {
+          out.writeUTF(command.nodeId());
+          saveIds(out, command.names());
         }
         case Subscribe command -> command.subscription().save(out);
         case Unsubscribe command -> out.writeUTF(command.id());
@@ -166,6 +175,7 @@ public sealed interface TopicCommand {
       case PUBLISH -> new Publish(Publication.decode(bytes, offset, length));
       case "set-subscriptions" -> setSubscriptions(in, length);
       case "take-over-subscriptions" -> takeOver(in, length);
+      case "set-paused-subscriptions" -> new SetPaused(in.readUTF(), ids(in, length));
       case "subscribe" -> new Subscribe(TopicSubscription.load(in));
       case "unsubscribe" -> new Unsubscribe(in.readUTF());
       case "see-subscribers" -> new SeeSubscribers(ids(in, length));

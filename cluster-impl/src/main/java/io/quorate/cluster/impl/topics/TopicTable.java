@@ -4,11 +4,15 @@
  */
 package io.quorate.cluster.impl.topics;
 
+import static io.quorate.cluster.impl.topics.TopicTableImage.WITHOUT_SIGHTS;
+import static io.quorate.cluster.impl.topics.TopicTableImage.WITH_PAUSES;
+import static io.quorate.cluster.impl.topics.TopicTableImage.WITH_REGISTRATIONS;
+import static io.quorate.cluster.impl.topics.TopicTableImage.WITH_SIGHTS;
+
 import io.quorate.cluster.impl.format.Publication;
 import io.quorate.cluster.impl.format.TopicReply;
 import io.quorate.cluster.impl.format.TopicReply.Why;
 import java.io.DataInput;
-import java.io.DataOutputStream;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -22,9 +26,6 @@ import java.util.concurrent.ConcurrentSkipListMap;
 /** All topics, as part of the replicated state. Changed on the apply thread, read from any. */
 public final class TopicTable {
   private static final long CHECK_MILLIS = 1_000;
-  private static final int WITHOUT_SIGHTS = 1;
-  private static final int WITH_SIGHTS = 2;
-  private static final int WITH_REGISTRATIONS = 3;
 
   private final ConcurrentSkipListMap<String, Topic> topics = new ConcurrentSkipListMap<>();
   private volatile Map<Subscriber, TopicSubscription> subscriptions = Map.of();
@@ -32,6 +33,7 @@ public final class TopicTable {
   private volatile TopicLimits limits = TopicLimits.INITIAL;
   private volatile TopicListener listener = TopicListener.NONE;
   private final Registrations registrations = new Registrations();
+  private volatile PausedSubscribers paused = PausedSubscribers.NONE;
   private long checkedMillis;
 
   /** Tells somebody what changes; set before anything is applied. */
@@ -62,6 +64,11 @@ public final class TopicTable {
   /** All registered subscriptions. */
   public Collection<TopicSubscription> subscriptions() {
     return subscriptions.values();
+  }
+
+  /** Whether a node's subscription takes no messages at present. */
+  public boolean isPaused(Subscriber subscriber) {
+    return paused.subscribers().contains(subscriber);
   }
 
   /** Notes from now on when durable subscribers are seen; all were seen now. */
@@ -95,6 +102,11 @@ public final class TopicTable {
       case TopicCommand.Publish publish -> publish(publish.publication(), index, logTime);
       case TopicCommand.SetSubscriptions set -> set(set.nodeId(), set.subscriptions());
       case TopicCommand.TakeOver taken -> takeOver(taken);
+      case TopicCommand.SetPaused set -> {
+        paused = paused.with(set).among(subscriptions.keySet());
+        listener.subscriptionsChanged();
+        yield new TopicReply.Done(0, 0);
+      }
       case TopicCommand.Subscribe subscribe -> subscribe(subscribe.subscription(), logTime);
       case TopicCommand.Unsubscribe unsubscribe -> unsubscribe(unsubscribe.id());
       case TopicCommand.SeeSubscribers see -> {
@@ -242,6 +254,7 @@ public final class TopicTable {
     }
     subscriptions = next;
     seen.retain(next.keySet());
+    paused = paused.among(next.keySet());
     listener.subscriptionsChanged();
   }
 
@@ -276,74 +289,22 @@ public final class TopicTable {
   }
 
   /** What there is now, to be written later; messages by reference. */
-  public Image capture() {
+  public TopicTableImage capture() {
     List<TopicImage> images = new ArrayList<>();
     topics.values().forEach(topic -> images.add(topic.capture()));
-    return new Image(
+    return new TopicTableImage(
         checkedMillis,
         limits,
         List.copyOf(subscriptions.values()),
         images,
         seen.copy(),
-        registrations.copy());
-  }
-
-  /** Topics as captured. */
-  public static final class Image {
-    private final long checkedMillis;
-    private final TopicLimits limits;
-    private final List<TopicSubscription> subscriptions;
-    private final List<TopicImage> topics;
-    private final LastSeen seen;
-    private final Registrations registrations;
-
-    private Image(
-        long checkedMillis,
-        TopicLimits limits,
-        List<TopicSubscription> subscriptions,
-        List<TopicImage> topics,
-        LastSeen seen,
-        Registrations registrations) {
-      this.checkedMillis = checkedMillis;
-      this.limits = limits;
-      this.subscriptions = subscriptions;
-      this.topics = topics;
-      this.seen = seen;
-      this.registrations = registrations;
-    }
-
-    /** The version of the section that it is written in. */
-    public int version() {
-      if (registrations.isNoted()) {
-        return WITH_REGISTRATIONS;
-      }
-      return seen.isWatching() ? WITH_SIGHTS : WITHOUT_SIGHTS;
-    }
-
-    /** Writes all of it. */
-    public void save(DataOutputStream out) throws IOException {
-      out.writeLong(checkedMillis);
-      limits.save(out);
-      out.writeInt(subscriptions.size());
-      for (TopicSubscription subscription : subscriptions) {
-        subscription.save(out);
-      }
-      out.writeInt(topics.size());
-      for (TopicImage topic : topics) {
-        topic.save(out, registrations.isNoted());
-      }
-      if (version() >= WITH_SIGHTS) {
-        seen.save(out);
-      }
-      if (version() >= WITH_REGISTRATIONS) {
-        registrations.save(out);
-      }
-    }
+        registrations.copy(),
+        paused);
   }
 
   /** Whether it can be replaced by a section of a version. */
   public static boolean loads(int version) {
-    return version >= WITHOUT_SIGHTS && version <= WITH_REGISTRATIONS;
+    return version >= WITHOUT_SIGHTS && version <= WITH_PAUSES;
   }
 
   /** Replaces all of it by a section of a version. */
@@ -370,6 +331,7 @@ public final class TopicTable {
       seen.load(in);
     }
     registrations.load(in, version >= WITH_REGISTRATIONS);
+    paused = version >= WITH_PAUSES ? PausedSubscribers.load(in) : PausedSubscribers.NONE;
     listener.subscriptionsChanged();
     topics.values().forEach(listener::appended);
   }

@@ -32,7 +32,7 @@ class ArchiveTest {
           "operations", 1,
           "members", 1,
           "epoch", 1,
-          "topics", 3,
+          "topics", 4,
           "handler/accounts", 9);
 
   @TempDir Path directory;
@@ -95,7 +95,7 @@ class ArchiveTest {
     "state, 2, has version 2",
     "members, 0, has version 0",
     "epoch, 3, has version 3",
-    "topics, 4, has version 4"
+    "topics, 5, has version 5"
   })
   void sectionThatThisVersionCannotLoad_isRefused(String name, int version, String what)
       throws Exception {

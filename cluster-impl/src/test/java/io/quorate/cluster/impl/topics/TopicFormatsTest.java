@@ -6,7 +6,9 @@ package io.quorate.cluster.impl.topics;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.cluster.PublishOptions;
 import io.quorate.cluster.TopicPattern;
@@ -71,7 +73,7 @@ class TopicFormatsTest extends TopicTableFixture {
     TopicTable loaded = load(saved, 2);
     assertArrayEquals(saved, save(loaded));
     assertEquals(List.of(), loaded.unseenSince(9_999));
-    assertThrows(IOException.class, () -> load(saved, 4));
+    assertThrows(IOException.class, () -> load(saved, 5));
   }
 
   @Test
@@ -86,6 +88,32 @@ class TopicFormatsTest extends TopicTableFixture {
     assertArrayEquals(saved, save(loaded));
     assertEquals(topic("b").cursors(), loaded.topic("b").orElseThrow().cursors());
     assertEquals(table.registration(AUDIT), loaded.registration(AUDIT));
+  }
+
+  @Test
+  void pause_encodesAsEver() throws IOException {
+    TopicCommand command = new TopicCommand.SetPaused("n1", List.of("s"));
+    byte[] bytes = command.encode();
+    assertEquals(command, TopicCommand.decode(command.operation(), bytes, 0, bytes.length));
+    Golden.assertUnchanged("topic-pause-v1.hex", bytes);
+  }
+
+  @Test
+  void pause_isSaved_andEndsWithItsSubscriptionOrASnapshotWithoutIt() throws IOException {
+    table.watchSubscribers(500);
+    table.noteRegistrations();
+    fill();
+    apply(new TopicCommand.SetPaused("n1", List.of("s", "not-registered")));
+    apply(new TopicCommand.SetPaused("n2", List.of()));
+    assertEquals(4, table.capture().version());
+    Golden.assertUnchanged("topics-v4.hex", save(table));
+
+    TopicTable loaded = load(save(table), 4);
+    assertTrue(loaded.isPaused(N1));
+    loaded.load(new DataInputStream(new ByteArrayInputStream(Golden.bytes("topics-v3.hex"))), 3);
+    assertFalse(loaded.isPaused(N1));
+    table.removeNode("n1");
+    assertFalse(table.isPaused(N1));
   }
 
   @Test
@@ -188,7 +216,7 @@ class TopicFormatsTest extends TopicTableFixture {
 
   @Test
   void cutSnapshot_isRefused() {
-    for (int version = 1; version <= 3; version++) {
+    for (int version = 1; version <= 4; version++) {
       byte[] golden = Golden.bytes("topics-v" + version + ".hex");
       for (int length = 0; length < golden.length; length++) {
         byte[] cut = Arrays.copyOf(golden, length);
@@ -201,7 +229,7 @@ class TopicFormatsTest extends TopicTableFixture {
   @Test
   void captured_doesNotChangeWithTheTable() throws IOException {
     fill();
-    TopicTable.Image image = table.capture();
+    TopicTableImage image = table.capture();
     byte[] before = save(table);
     publish("b");
     move("b", N1, 3);

@@ -1,0 +1,73 @@
+/*
+ * Copyright 2026 The Quorate Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.quorate.cluster.impl.topics;
+
+import java.io.DataOutputStream;
+import java.io.IOException;
+import java.util.List;
+
+/** All topics as captured for a snapshot, and the versions of their section. */
+public final class TopicTableImage {
+  static final int WITHOUT_SIGHTS = 1;
+  static final int WITH_SIGHTS = 2;
+  static final int WITH_REGISTRATIONS = 3;
+  static final int WITH_PAUSES = 4;
+
+  private final long checkedMillis;
+  private final TopicLimits limits;
+  private final List<TopicSubscription> subscriptions;
+  private final List<TopicImage> topics;
+  private final LastSeen seen;
+  private final Registrations registrations;
+  private final PausedSubscribers paused;
+
+  TopicTableImage(
+      long checkedMillis,
+      TopicLimits limits,
+      List<TopicSubscription> subscriptions,
+      List<TopicImage> topics,
+      LastSeen seen,
+      Registrations registrations,
+      PausedSubscribers paused) {
+    this.checkedMillis = checkedMillis;
+    this.limits = limits;
+    this.subscriptions = subscriptions;
+    this.topics = topics;
+    this.seen = seen;
+    this.registrations = registrations;
+    this.paused = paused;
+  }
+
+  /** The version of the section that it is written in. */
+  public int version() {
+    if (registrations.isNoted()) {
+      return paused.subscribers().isEmpty() ? WITH_REGISTRATIONS : WITH_PAUSES;
+    }
+    return seen.isWatching() ? WITH_SIGHTS : WITHOUT_SIGHTS;
+  }
+
+  /** Writes all of it. */
+  public void save(DataOutputStream out) throws IOException {
+    out.writeLong(checkedMillis);
+    limits.save(out);
+    out.writeInt(subscriptions.size());
+    for (TopicSubscription subscription : subscriptions) {
+      subscription.save(out);
+    }
+    out.writeInt(topics.size());
+    for (TopicImage topic : topics) {
+      topic.save(out, registrations.isNoted());
+    }
+    if (version() >= WITH_SIGHTS) {
+      seen.save(out);
+    }
+    if (version() >= WITH_REGISTRATIONS) {
+      registrations.save(out);
+    }
+    if (version() >= WITH_PAUSES) {
+      paused.save(out);
+    }
+  }
+}

@@ -1,0 +1,56 @@
+/*
+ * Copyright 2026 The Quorate Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.quorate.cluster.messaging;
+
+import jakarta.enterprise.event.Observes;
+import jakarta.enterprise.inject.spi.AnnotatedMethod;
+import jakarta.enterprise.inject.spi.Extension;
+import jakarta.enterprise.inject.spi.ProcessManagedBean;
+import java.lang.annotation.Annotation;
+import java.util.ArrayDeque;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Queue;
+import java.util.Set;
+import java.util.TreeSet;
+import org.eclipse.microprofile.reactive.messaging.Incoming;
+import org.eclipse.microprofile.reactive.messaging.Outgoing;
+
+/** Which channels feed which, by way of methods with {@code @Incoming} and {@code @Outgoing}. */
+public class Processors implements Extension {
+  private final Map<String, Set<String>> inputs = new HashMap<>();
+
+  synchronized <T> void collect(@Observes ProcessManagedBean<T> event) {
+    for (AnnotatedMethod<?> method : event.getAnnotatedBeanClass().getMethods()) {
+      for (Outgoing outgoing : all(method, Outgoing.class)) {
+        for (Incoming incoming : all(method, Incoming.class)) {
+          inputs.computeIfAbsent(outgoing.value(), any -> new HashSet<>()).add(incoming.value());
+        }
+      }
+    }
+  }
+
+  private static <A extends Annotation> Set<A> all(AnnotatedMethod<?> method, Class<A> type) {
+    try {
+      return method.getAnnotations(type);
+    } catch (TypeNotPresentException e) {
+      // Open Liberty declares the annotation repeatable, but lacks its container.
+      A only = method.getAnnotation(type);
+      return only == null ? Set.of() : Set.of(only);
+    }
+  }
+
+  /** The channels whose messages lead to those of a channel, in any number of steps. */
+  public synchronized Set<String> upstreamOf(String channel) {
+    Set<String> found = new TreeSet<>();
+    Queue<String> open = new ArrayDeque<>(List.of(channel));
+    while (!open.isEmpty()) {
+      inputs.getOrDefault(open.remove(), Set.of()).stream().filter(found::add).forEach(open::add);
+    }
+    return found;
+  }
+}
