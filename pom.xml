@@ -62,6 +62,7 @@
     <yasson.version>3.0.4</yasson.version>
     <parsson.version>1.1.7</parsson.version>
     <prometheus.version>1.10.0</prometheus.version>
+    <geantyref.version>2.0.1</geantyref.version>
     <dnsjava.version>3.7.1</dnsjava.version>
     <picocli.version>4.7.7</picocli.version>
     <slf4j.version>2.0.17</slf4j.version>
@@ -285,6 +286,11 @@
         <groupId>io.prometheus</groupId>
         <artifactId>prometheus-metrics-exposition-textformats</artifactId>
         <version>${prometheus.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.leangen.geantyref</groupId>
+        <artifactId>geantyref</artifactId>
+        <version>${geantyref.version}</version>
       </dependency>
       <dependency>
         <groupId>dnsjava</groupId>

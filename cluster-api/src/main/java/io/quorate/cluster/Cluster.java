@@ -57,8 +57,9 @@ public interface Cluster extends AutoCloseable {
    * applied on every node, exactly once; an {@link OnLeader} operation runs on the leader, at most
    * once per call. May be called on any node.
    *
-   * @param operation the operation's name; meant is the newest enabled version that takes the
-   *     payload's class, or, if none does, the newest enabled one
+   * @param operation the operation's name, as {@code handler/operation} where several handlers
+   *     inherit it; meant is the newest enabled version that takes the payload's class, or, if none
+   *     does, the newest enabled one
    * @param payload {@code byte[]} and {@code String} pass as they are, anything else is encoded by
    *     the operation's codec (JSON by default); {@code null} arrives as null, and is for
    *     operations without payload, too. JSON that the operation's type cannot hold exactly, such

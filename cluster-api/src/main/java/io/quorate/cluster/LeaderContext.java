@@ -7,7 +7,7 @@ package io.quorate.cluster;
 import java.util.Optional;
 
 /** What an {@link OnLeader} method may know besides its payload. Immutable. */
-public interface LeaderContext {
+public interface LeaderContext extends OperationContext {
   /** The id of the node that runs the method. */
   String nodeId();
 

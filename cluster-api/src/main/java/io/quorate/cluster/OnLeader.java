@@ -25,7 +25,10 @@ import java.lang.annotation.Target;
 @Retention(RetentionPolicy.RUNTIME)
 @Target(ElementType.METHOD)
 public @interface OnLeader {
-  /** The operation's name, unique among all handlers, 1 to 128 of {@code A-Z a-z 0-9 . _ -}. */
+  /**
+   * The operation's name, declared once in the application: 1 to 128 of {@code A-Z a-z 0-9 . _ -};
+   * or {@value OperationContext#ANY} for every name that nothing declares.
+   */
   String value();
 
   /** The version of payload and meaning, 1 or more. */

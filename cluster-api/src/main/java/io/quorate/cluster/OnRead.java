@@ -11,14 +11,17 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * A method that answers from replicated state and never changes it. At most one payload parameter;
- * the return type is the reply and must not be {@code void}.
+ * A method that answers from replicated state and never changes it. At most one payload and one
+ * {@link OperationContext}; the return type is the reply and must not be {@code void}.
  */
 @Documented
 @Retention(RetentionPolicy.RUNTIME)
 @Target(ElementType.METHOD)
 public @interface OnRead {
-  /** The operation's name, unique among all handlers, 1 to 128 of {@code A-Z a-z 0-9 . _ -}. */
+  /**
+   * The operation's name, declared once in the application: 1 to 128 of {@code A-Z a-z 0-9 . _ -};
+   * or {@value OperationContext#ANY} for every name that nothing declares.
+   */
   String value();
 
   /** The version of payload and meaning, 1 or more. */

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * }
  * }</pre>
  */
-public interface WriteContext {
+public interface WriteContext extends OperationContext {
   /** The index of the log entry being applied, from 1 (Raft §5.3). */
   long index();
 

@@ -5,6 +5,7 @@
 package io.quorate.cluster.spi;
 
 import io.quorate.cluster.LeaderContext;
+import io.quorate.cluster.OperationContext;
 import io.quorate.cluster.TopicStart;
 import io.quorate.cluster.WriteContext;
 import java.lang.reflect.Type;
@@ -72,7 +73,7 @@ public record HandlerDefinition(
       this.name = name;
     }
 
-    /** Adds a replicated operation of version 1. */
+    /** Adds a replicated operation of version 1. {@value OperationContext#ANY} takes any name. */
     public Builder onWrite(
         String operation, Type payload, Type reply, OperationInvoker<WriteContext> body) {
       return operation(
@@ -82,12 +83,24 @@ public record HandlerDefinition(
 
     /** Adds a read of version 1 that runs between entries. */
     public Builder onRead(String operation, Type payload, Type reply, OperationInvoker<Void> body) {
+      if (OperationContext.ANY.equals(operation)) {
+        throw new IllegalArgumentException("a read of any name needs a context; use onAnyRead");
+      }
+      return read(operation, payload, reply, body);
+    }
+
+    /** Adds the read that takes every name that no handler declares. */
+    public Builder onAnyRead(Type payload, Type reply, OperationInvoker<OperationContext> body) {
+      return read(OperationContext.ANY, payload, reply, body);
+    }
+
+    private Builder read(String operation, Type payload, Type reply, OperationInvoker<?> body) {
       return operation(
           new OperationDefinition(
               OperationDefinition.Kind.READ, operation, 1, payload, reply, false, body));
     }
 
-    /** Adds a leader operation of version 1. */
+    /** Adds a leader operation of version 1. {@value OperationContext#ANY} takes any name. */
     public Builder onLeader(
         String operation, Type payload, Type reply, OperationInvoker<LeaderContext> body) {
       return operation(

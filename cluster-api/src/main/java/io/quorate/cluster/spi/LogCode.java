@@ -20,6 +20,8 @@ public enum LogCode {
   LOG_LOST,
   /** The application has no handlers. */
   NO_HANDLERS,
+  /** An annotation on a contract has no effect on this runtime. */
+  ANNOTATION_IGNORED,
   /** The application goes on without a node that takes part. */
   NOT_READY,
   /** No cluster can be formed yet. */

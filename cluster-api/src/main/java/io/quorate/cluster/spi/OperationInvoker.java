@@ -10,7 +10,8 @@ import org.jspecify.annotations.Nullable;
  * Calls the body of an operation.
  *
  * @param <C> the context: {@link io.quorate.cluster.WriteContext} for writes, {@link
- *     io.quorate.cluster.LeaderContext} for leader operations, {@link Void} for reads
+ *     io.quorate.cluster.LeaderContext} for leader operations, {@link Void} for reads, and {@link
+ *     io.quorate.cluster.OperationContext} for the read that takes any name
  */
 @FunctionalInterface
 public interface OperationInvoker<C extends @Nullable Object> {

@@ -4,6 +4,10 @@
  */
 package io.quorate.cluster.cdi;
 
+import static jakarta.interceptor.Interceptor.Priority.LIBRARY_AFTER;
+import static jakarta.interceptor.Interceptor.Priority.LIBRARY_BEFORE;
+import static jakarta.interceptor.Interceptor.Priority.PLATFORM_AFTER;
+
 import io.quorate.cluster.ClusterConfig;
 import io.quorate.cluster.ClusterHandler;
 import io.quorate.cluster.ConfigException;
@@ -11,11 +15,13 @@ import io.quorate.cluster.DefinitionException;
 import io.quorate.cluster.DefinitionProblem;
 import io.quorate.cluster.cdi.config.NodeConfig;
 import io.quorate.cluster.cdi.contract.ContractBeans;
+import io.quorate.cluster.cdi.contract.ContractBindings;
 import io.quorate.cluster.cdi.contract.CustomCalls;
 import io.quorate.cluster.cdi.definition.BeanProblems;
 import io.quorate.cluster.cdi.definition.HandlerBean;
 import io.quorate.cluster.cdi.definition.HandlerBeans;
 import io.quorate.cluster.cdi.definition.HandlerCheck;
+import io.quorate.cluster.cdi.definition.IgnoredHandlers;
 import io.quorate.cluster.cdi.definition.InheritedConstraints;
 import io.quorate.cluster.cdi.definition.InjectedHandlers;
 import io.quorate.cluster.cdi.event.ObserverGuard;
@@ -26,17 +32,23 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.context.BeforeDestroyed;
 import jakarta.enterprise.context.Initialized;
 import jakarta.enterprise.event.Observes;
+import jakarta.enterprise.inject.Specializes;
 import jakarta.enterprise.inject.spi.AfterBeanDiscovery;
 import jakarta.enterprise.inject.spi.AfterDeploymentValidation;
+import jakarta.enterprise.inject.spi.AnnotatedMember;
+import jakarta.enterprise.inject.spi.AnnotatedType;
 import jakarta.enterprise.inject.spi.BeanManager;
 import jakarta.enterprise.inject.spi.BeforeShutdown;
 import jakarta.enterprise.inject.spi.Extension;
+import jakarta.enterprise.inject.spi.Interceptor;
 import jakarta.enterprise.inject.spi.ProcessAnnotatedType;
+import jakarta.enterprise.inject.spi.ProcessBean;
+import jakarta.enterprise.inject.spi.ProcessBeanAttributes;
 import jakarta.enterprise.inject.spi.ProcessInjectionPoint;
 import jakarta.enterprise.inject.spi.ProcessManagedBean;
 import jakarta.enterprise.inject.spi.ProcessObserverMethod;
+import jakarta.enterprise.inject.spi.ProcessProducer;
 import jakarta.enterprise.inject.spi.WithAnnotations;
-import jakarta.interceptor.Interceptor;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -47,40 +59,68 @@ import java.util.Optional;
  */
 public final class QuorateExtension implements Extension {
   private final HandlerBeans handlers = new HandlerBeans();
+  private final IgnoredHandlers ignored = new IgnoredHandlers();
   private final ContainerNode node = new ContainerNode();
   private final BeanProblems problems = new BeanProblems();
   private final CustomCalls customCalls = new CustomCalls(problems);
   private final Injectables injectables = new Injectables(node);
   private final NodeLifecycle lifecycle = new NodeLifecycle(node, injectables);
+  private final List<Interceptor<?>> interceptors = new ArrayList<>();
   private Optional<ContractBeans> contracts = Optional.empty();
 
   <T> void handlerClass(
-      @Observes @WithAnnotations(ClusterHandler.class) ProcessAnnotatedType<T> event,
+      @Observes @WithAnnotations({ClusterHandler.class, Specializes.class})
+          ProcessAnnotatedType<T> event,
       BeanManager manager) {
     if (HandlerBeans.isHandler(event.getAnnotatedType())) {
+      ignored.handlerClass(event.getAnnotatedType());
       handlers.hide(event, manager);
     }
   }
 
   <T> void validatedHandler(
       @Observes
-          @Priority(Interceptor.Priority.PLATFORM_AFTER + 1_000)
-          @WithAnnotations(ClusterHandler.class)
+          @Priority(PLATFORM_AFTER + 1_000)
+          @WithAnnotations({ClusterHandler.class, Specializes.class})
           ProcessAnnotatedType<T> event) {
     if (HandlerBeans.isHandler(event.getAnnotatedType())) {
       InheritedConstraints.ignore(event);
     }
   }
 
-  <T> void handlerBean(@Observes ProcessManagedBean<T> event) {
-    if (HandlerBeans.isHandler(event.getAnnotatedBeanClass())) {
-      handlers.add(event);
+  <T> void producerAttributes(@Observes ProcessBeanAttributes<T> event) {
+    if (event.getAnnotated() instanceof AnnotatedMember<?> producer
+        && HandlerBeans.isHandler(producer)) {
+      handlers.hide(event, producer);
+    }
+  }
+
+  <T, X> void producer(@Observes ProcessProducer<T, X> event) {
+    IgnoredHandlers.guard(event);
+  }
+
+  <T> void bean(@Observes ProcessBean<T> event, BeanManager manager) {
+    if (event.getBean() instanceof Interceptor<T> interceptor) {
+      interceptors.add(interceptor);
+    } else if (event instanceof ProcessManagedBean<T> managed) {
+      AnnotatedType<T> type = managed.getAnnotatedBeanClass();
+      if (HandlerBeans.isHandler(type)) {
+        handlers.add(event.getBean(), type);
+      } else {
+        ignored.otherBean(event.getBean(), type.getJavaClass());
+      }
+    } else if (event.getAnnotated() instanceof AnnotatedMember<?> producer) {
+      if (HandlerBeans.isHandler(producer)) {
+        handlers.add(event.getBean(), producer, manager);
+      } else {
+        ignored.otherBean(event.getBean(), HandlerBeans.classOf(producer));
+      }
     }
   }
 
   void injectionPoint(@Observes ProcessInjectionPoint<?, ?> event) {
-    customCalls.look(event);
-    InjectedHandlers.look(event, handlers, problems);
+    customCalls.collect(event);
+    InjectedHandlers.check(event, handlers, problems);
   }
 
   void observer(@Observes ProcessObserverMethod<? extends ClusterEvent, ?> event) {
@@ -89,8 +129,15 @@ public final class QuorateExtension implements Extension {
 
   void injectables(@Observes AfterBeanDiscovery event, BeanManager manager) {
     injectables.addTo(event);
+    handlers.choose(manager, problems);
+    ignored.report(handlers.all(), problems);
     ContractBeans beans =
-        new ContractBeans(manager, problems, node::callTimeout, lifecycle::executor);
+        new ContractBeans(
+            manager,
+            problems,
+            new ContractBindings(manager, interceptors),
+            node::callTimeout,
+            lifecycle::executor);
     beans.read(handlers.all());
     beans.addTo(event, injectables::cluster, customCalls);
     contracts = Optional.of(beans);
@@ -113,7 +160,7 @@ public final class QuorateExtension implements Extension {
   private void checkDefinitions(AfterDeploymentValidation event, BeanManager manager) {
     HandlerCheck check = new HandlerCheck(manager, problems);
     handlers.all().forEach(check::check);
-    contracts.ifPresent(ContractBeans::checkDecorators);
+    contracts.ifPresent(ContractBeans::check);
     List<DefinitionProblem> all =
         new ArrayList<>(
             ClusterProvider.find()
@@ -131,18 +178,15 @@ public final class QuorateExtension implements Extension {
 
   /** Early, so that the application's own observers of this event find a node. */
   void start(
-      @Observes @Initialized(ApplicationScoped.class) @Priority(Interceptor.Priority.LIBRARY_BEFORE)
-          Object any,
+      @Observes @Initialized(ApplicationScoped.class) @Priority(LIBRARY_BEFORE) Object any,
       BeanManager manager) {
+    contracts.ifPresent(ContractBeans::prepareValidation);
     lifecycle.begin(manager, handlers.all(), application());
   }
 
   /** Late, so that the application's own observers of this event still have a node. */
   void stop(
-      @Observes
-          @BeforeDestroyed(ApplicationScoped.class)
-          @Priority(Interceptor.Priority.LIBRARY_AFTER)
-          Object any) {
+      @Observes @BeforeDestroyed(ApplicationScoped.class) @Priority(LIBRARY_AFTER) Object any) {
     lifecycle.end();
   }
 

@@ -29,6 +29,7 @@ class ArchitectureTest {
               "io.quorate.cluster.event",
               "io.quorate.cluster.spi",
               "io.quorate.cluster.cdi..",
+              "io.leangen.geantyref",
               "jakarta.annotation..",
               "jakarta.enterprise..",
               "jakarta.inject..",

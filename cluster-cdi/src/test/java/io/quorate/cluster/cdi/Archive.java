@@ -19,6 +19,12 @@ final class Archive {
 
   /** A jar with a {@code beans.xml} of this discovery mode. */
   static Path jar(Path file, String discoveryMode, Class<?>... classes) throws IOException {
+    return jar(file, discoveryMode, "", classes);
+  }
+
+  /** The same with elements in it. */
+  static Path jar(Path file, String discoveryMode, String elements, Class<?>... classes)
+      throws IOException {
     try (JarOutputStream jar = new JarOutputStream(Files.newOutputStream(file))) {
       jar.putNextEntry(new JarEntry("META-INF/beans.xml"));
       write(
@@ -26,7 +32,9 @@ final class Archive {
           "<beans xmlns=\"https://jakarta.ee/xml/ns/jakartaee\" version=\"4.0\""
               + " bean-discovery-mode=\""
               + discoveryMode
-              + "\"/>");
+              + "\">"
+              + elements
+              + "</beans>");
       for (Class<?> type : classes) {
         String name = type.getName().replace('.', '/') + ".class";
         jar.putNextEntry(new JarEntry(name));

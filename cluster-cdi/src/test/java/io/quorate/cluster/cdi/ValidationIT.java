@@ -76,6 +76,15 @@ class ValidationIT {
   }
 
   @Test
+  void withoutAValidatorBean_theProviderChecks() {
+    try (Container application = Container.start(Container.alone(), Handler.class)) {
+      Post post = application.get(Post.class);
+      assertThrows(ConstraintViolationException.class, () -> post.weigh(-5));
+      assertEquals(2, post.weigh(2));
+    }
+  }
+
+  @Test
   void wrongArguments_areRefusedBeforeTheLog() {
     try (Container application =
         Container.start(

@@ -288,10 +288,11 @@ final class Wrong {
     T put(T value);
   }
 
+  @SuppressWarnings("rawtypes") // the mistake
   @ClusterHandler("generic-contract")
-  static class GenericHandler extends Nothing implements Generic<String> {
+  static class GenericHandler extends Nothing implements Generic {
     @Override
-    public String put(String value) {
+    public Object put(Object value) {
       return value;
     }
   }

@@ -56,12 +56,11 @@ final class LeaderCalls {
       String caller = in.readUTF();
       byte @Nullable [] payload = written < 0 ? null : in.readAllBytes();
       Optional<BoundOperation> operation =
-          parts
-              .handlers()
-              .newest(
-                  name,
+          parts.handlers().names().versions(name, false).stream()
+              .filter(
                   known ->
-                      known.definition().kind() == Kind.LEADER && known.key().version() == version);
+                      known.definition().kind() == Kind.LEADER && known.key().version() == version)
+              .findFirst();
       if (operation.isEmpty()) {
         return CompletableFuture.failedFuture(
             NotCommittedException.of(
@@ -72,7 +71,7 @@ final class LeaderCalls {
           .leaderOperations()
           .run(operation.get(), payload, caller.isEmpty() ? Optional.empty() : Optional.of(caller))
           .thenApply(Outcome::encode);
-    } catch (IOException e) {
+    } catch (IOException | NotCommittedException e) {
       return CompletableFuture.failedFuture(e);
     }
   }
@@ -163,7 +162,7 @@ final class LeaderCalls {
       ByteArrayOutputStream bytes = new ByteArrayOutputStream();
       DataOutputStream out = new DataOutputStream(bytes);
       try {
-        out.writeUTF(operation.key().operation());
+        out.writeUTF(parts.handlers().names().of(operation));
         int version = operation.key().version();
         out.writeInt(payload == null ? ~version : version); // Null is not the same as no bytes.
         out.writeUTF(caller.orElse(""));

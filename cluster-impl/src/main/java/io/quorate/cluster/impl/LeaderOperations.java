@@ -95,7 +95,7 @@ final class LeaderOperations {
           NotCommittedException.of(Code.BAD_PAYLOAD, String.valueOf(e.getMessage())));
     }
     try {
-      Object reply = operation.invoke(decoded, new Context(token, caller));
+      Object reply = operation.invoke(decoded, new Context(operation.operation(), token, caller));
       CompletionStage<?> stage =
           reply instanceof CompletionStage<?> later
               ? later
@@ -119,7 +119,7 @@ final class LeaderOperations {
       return new Outcome.HandlerError(
           e.getClass().getName(),
           "\""
-              + operation.key().operation()
+              + operation.operation()
               + "\" was done, but its reply could not be encoded: "
               + e.getMessage(),
           "");
@@ -128,7 +128,7 @@ final class LeaderOperations {
       return new Outcome.HandlerError(
           PayloadTooLargeException.class.getName(),
           "\""
-              + operation.key().operation()
+              + operation.operation()
               + "\" was done, but its reply has "
               + reply.length
               + " bytes; "
@@ -149,12 +149,19 @@ final class LeaderOperations {
   }
 
   private final class Context implements LeaderContext {
+    private final String operation;
     private final FencingToken token;
     private final Optional<String> caller;
 
-    Context(FencingToken token, Optional<String> caller) {
+    Context(String operation, FencingToken token, Optional<String> caller) {
+      this.operation = operation;
       this.token = token;
       this.caller = caller;
+    }
+
+    @Override
+    public String operation() {
+      return operation;
     }
 
     @Override

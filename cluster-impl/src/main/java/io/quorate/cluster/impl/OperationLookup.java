@@ -7,8 +7,8 @@ package io.quorate.cluster.impl;
 import io.quorate.cluster.ClusterException.Code;
 import io.quorate.cluster.NotCommittedException;
 import io.quorate.cluster.impl.handlers.BoundOperation;
-import io.quorate.cluster.impl.handlers.HandlerRegistry;
 import io.quorate.cluster.spi.OperationDefinition.Kind;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -29,15 +29,15 @@ final class OperationLookup {
    */
   BoundOperation find(
       String name, @Nullable Object payload, Optional<Integer> version, boolean read) {
-    HandlerRegistry handlers = parts.handlers();
+    List<BoundOperation> versions = parts.handlers().names().versions(name, read);
     Predicate<BoundOperation> meant =
         version.isPresent()
             ? operation -> operation.key().version() == version.get()
-            : handlers.newest(name, operation -> operation.takes(payload)).isPresent()
+            : versions.stream().anyMatch(operation -> operation.takes(payload))
                 ? operation -> operation.takes(payload)
                 : operation -> true;
     Optional<BoundOperation> found =
-        handlers.newest(name, meant.and(operation -> read || isCallable(operation)));
+        versions.stream().filter(meant.and(operation -> read || isCallable(operation))).findFirst();
     if (found.isPresent()) {
       boolean isRead = found.get().definition().kind() == Kind.READ;
       if (isRead != read) {
@@ -50,12 +50,12 @@ final class OperationLookup {
       }
       return found.get();
     }
-    if (handlers.newest(name, operation -> true).isEmpty()) {
+    if (versions.isEmpty()) {
       throw refused(
           Code.UNKNOWN_OPERATION,
           "no handler of " + parts.nodeId() + " offers operation \"" + name + "\"");
     }
-    if (handlers.newest(name, meant).isEmpty()) {
+    if (versions.stream().noneMatch(meant)) {
       throw refused(
           Code.VERSION_MISMATCH,
           "operation \"" + name + "\" has no version " + version.orElseThrow());

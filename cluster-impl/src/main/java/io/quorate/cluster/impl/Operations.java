@@ -13,6 +13,7 @@ import io.quorate.cluster.NotCommittedException;
 import io.quorate.cluster.OutcomeUnknownException;
 import io.quorate.cluster.ReadConsistency;
 import io.quorate.cluster.ReadResult;
+import io.quorate.cluster.impl.format.NamedPayload;
 import io.quorate.cluster.impl.format.OperationKey;
 import io.quorate.cluster.impl.format.Outcome;
 import io.quorate.cluster.impl.format.Utf8;
@@ -72,7 +73,7 @@ final class Operations {
             .writer()
             .write(
                 call.payload() == null ? key.withNull() : key,
-                call.payload() == null ? NOTHING : call.payload(),
+                call.command(),
                 options.caller().orElse(null),
                 timeout),
         applied -> {
@@ -125,7 +126,14 @@ final class Operations {
   }
 
   @SuppressWarnings("ArrayRecordComponent") // handed on, never compared
-  private record Prepared(BoundOperation operation, byte @Nullable [] payload) {}
+  private record Prepared(BoundOperation operation, byte @Nullable [] payload) {
+    byte[] command() {
+      byte[] bytes = payload == null ? NOTHING : payload;
+      return operation.takesAnyName()
+          ? new NamedPayload(operation.operation(), bytes).encode()
+          : bytes;
+    }
+  }
 
   private Prepared prepare(
       String name, @Nullable Object payload, CallOptions options, boolean read) {
@@ -189,7 +197,7 @@ final class Operations {
       throw refused(
           Code.BAD_PAYLOAD,
           "the payload of \""
-              + operation.key().operation()
+              + operation.operation()
               + "\" is a text with half of a surrogate pair");
     }
     byte @Nullable [] bytes;
@@ -209,7 +217,7 @@ final class Operations {
           throw refused(
               Code.BAD_PAYLOAD,
               "the payload of \""
-                  + operation.key().operation()
+                  + operation.operation()
                   + "\" is missing; send a "
                   + operation.definition().payloadType().getTypeName());
         }
@@ -219,13 +227,13 @@ final class Operations {
     } catch (RuntimeException | StackOverflowError e) {
       throw refused(
           Code.BAD_PAYLOAD,
-          "the payload of \"" + operation.key().operation() + "\" is " + e.getMessage());
+          "the payload of \"" + operation.operation() + "\" is " + e.getMessage());
     }
     if (bytes != null && bytes.length > maxPayload) {
       throw refused(
           Code.TOO_LARGE,
           "the payload of \""
-              + operation.key().operation()
+              + operation.operation()
               + "\" has "
               + bytes.length
               + " bytes, quorate.write.max-payload-bytes = "

@@ -160,7 +160,7 @@ final class Reads implements LinearizableReads.Runner {
 
   private static @Nullable Object invoke(BoundOperation operation, @Nullable Object payload) {
     try {
-      return operation.invoke(payload, null);
+      return operation.invoke(payload, operation.readContext());
     } catch (Exception e) {
       operation.failures().log(e);
       throw new HandlerException(e.getClass().getName(), Failures.message(e));

@@ -18,6 +18,7 @@ import io.quorate.tck.handlers.AccountsApi;
 import io.quorate.tck.handlers.Deposit;
 import io.quorate.tck.handlers.OverdrawnException;
 import jakarta.inject.Inject;
+import java.util.concurrent.TimeoutException;
 import org.jboss.arquillian.container.test.api.Deployment;
 import org.jboss.arquillian.junit5.ArquillianExtension;
 import org.jboss.shrinkwrap.api.spec.WebArchive;
@@ -27,10 +28,11 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @ExtendWith({ArquillianExtension.class, NodeTakesPart.class})
 class ContractIT {
   @Inject AccountsApi accounts;
+  @Inject Thrower thrower;
 
   @Deployment
   static WebArchive application() {
-    return TckApplication.named("contract").withHandlerJar().archive();
+    return TckApplication.named("contract").withHandlerJar().with(Thrower.class).archive();
   }
 
   @Test
@@ -82,5 +84,17 @@ class ContractIT {
   @Assertion(id = "CONTRACT-6", text = "A default method without one runs as it is written.")
   void defaultMethod_isTheInterfaces() {
     assertEquals(1, accounts.depositOne("dave"));
+  }
+
+  @Test
+  @Assertion(
+      id = "CONTRACT-7",
+      text =
+          "A subclass of a declared exception, and a handler's TimeoutException, come back as"
+              + " themselves.")
+  void subclassAndTimeout_areThemselves() throws Exception {
+    assertEquals("ann", assertThrows(OverdrawnException.class, thrower::subclass).getMessage());
+    assertEquals(
+        "of the handler", assertThrows(TimeoutException.class, thrower::late).getMessage());
   }
 }

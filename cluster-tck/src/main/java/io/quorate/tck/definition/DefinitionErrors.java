@@ -69,7 +69,10 @@ final class DefinitionErrors {
           at("QD108", contract("Soon.soon()"), WrongContracts.SoonHandler.class),
           at("QD109", contract("Generic"), WrongContracts.GenericHandler.class),
           at("QD110", contract("Absent.absent()"), WrongContracts.AbsentHandler.class),
-          on("QD111", WrongBeans.GreetingDecorator.class, WrongBeans.Greeter.class));
+          on("QD111", WrongBeans.GreetingDecorator.class, WrongBeans.Greeter.class),
+          on("QD112", WrongBeans.Unmade.class),
+          on("QD112", WrongBeans.Unannotated.class),
+          at("QD113", contract("Restricted.secret()"), WrongContracts.RestrictedHandler.class));
 
   private DefinitionErrors() {}
 

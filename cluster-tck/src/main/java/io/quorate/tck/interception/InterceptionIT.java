@@ -11,6 +11,8 @@ import io.quorate.tck.Assertion;
 import io.quorate.tck.NodeTakesPart;
 import io.quorate.tck.TckApplication;
 import jakarta.inject.Inject;
+import java.util.List;
+import java.util.function.UnaryOperator;
 import org.jboss.arquillian.container.test.api.Deployment;
 import org.jboss.arquillian.junit5.ArquillianExtension;
 import org.jboss.shrinkwrap.api.spec.WebArchive;
@@ -20,12 +22,13 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @ExtendWith({ArquillianExtension.class, NodeTakesPart.class})
 class InterceptionIT {
   @Inject Guestbook guestbook;
+  @Inject Gates.Gate gate;
 
   @Deployment
   static WebArchive application() {
     return TckApplication.named("interception")
         .with(Checked.class, Checker.class, Doubled.class, Doubler.class)
-        .with(Guestbook.class, SignedGuestbook.class)
+        .with(Guestbook.class, SignedGuestbook.class, Gates.class)
         .archive();
   }
 
@@ -39,5 +42,17 @@ class InterceptionIT {
     assertEquals(6, guestbook.sign(" ann "));
     assertThrows(IllegalArgumentException.class, () -> guestbook.sign(" "));
     assertEquals("ann", guestbook.signatures());
+  }
+
+  @Test
+  @Assertion(
+      id = "INTERCEPTION-2",
+      text = "A binding covers default methods, and what a contract inherits or declares again.")
+  void bindings_areInherited() throws Exception {
+    for (UnaryOperator<String> method :
+        List.<UnaryOperator<String>>of(gate::pass, gate::enter, gate::greet)) {
+      assertEquals("ann", method.apply(" ann "));
+      assertThrows(IllegalArgumentException.class, () -> method.apply(" "));
+    }
   }
 }

@@ -45,7 +45,8 @@ class RedeploymentIT {
 
   @Deployment(name = NAME, managed = false)
   static WebArchive application() {
-    TckApplication application = TckApplication.named(NAME).withHandlerJar();
+    TckApplication application =
+        TckApplication.named(NAME).withHandlerJar().with(LastDeposit.class);
     PORTS.set(
         List.of(
             port(application.configuration("quorate.membership.bind-address")),
@@ -97,6 +98,14 @@ class RedeploymentIT {
 
   @Test
   @Order(5)
+  @OperateOnDeployment(NAME)
+  @Assertion(id = "LIFECYCLE-7", text = "Observers of @BeforeDestroyed still have the node.")
+  void readLastWrite() {
+    assertEquals(1, accounts.get().balance("last"));
+  }
+
+  @Test
+  @Order(6)
   @RunAsClient
   @Assertion(id = "LIFECYCLE-6", text = "The redeployed node ends like the first.")
   void undeploy(@ArquillianResource Deployer deployer) {

@@ -4,6 +4,7 @@
  */
 package io.quorate.tck.topic;
 
+import io.quorate.cluster.Cluster;
 import io.quorate.cluster.ClusterHandler;
 import io.quorate.cluster.LoadSnapshot;
 import io.quorate.cluster.OnRead;
@@ -14,18 +15,21 @@ import io.quorate.cluster.SaveSnapshot;
 import io.quorate.cluster.TopicGap;
 import io.quorate.cluster.TopicMessage;
 import io.quorate.cluster.WriteContext;
+import io.quorate.tck.Eventually;
 import jakarta.inject.Inject;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.util.concurrent.ExecutionException;
 
 /** Gets messages, and publishes some with its state. */
 @ClusterHandler("ticker")
 public class Ticker {
   @Inject Board board;
   @Inject Visit visit;
+  @Inject Cluster cluster;
   private long sold;
 
   @OnTopic("quotes.*")
@@ -58,6 +62,26 @@ public class Ticker {
   void slow(TopicMessage message) throws InterruptedException {
     board.message(message);
     board.hold();
+  }
+
+  @OnTopic("own")
+  void own(String payload, TopicMessage message) throws ExecutionException {
+    for (int i = 0; i < 5 && payload.equals("first"); i++) {
+      Eventually.value(cluster.publish("own", "more"));
+    }
+    board.message(message);
+  }
+
+  @OnTopic("odd")
+  void odd(String payload, TopicMessage message) {
+    switch (payload) {
+      case "interrupt" -> {
+        Thread.currentThread().interrupt();
+        throw new IllegalStateException("interrupted on purpose");
+      }
+      case "error" -> throw new AssertionError("on purpose");
+      default -> board.message(message);
+    }
   }
 
   @OnTopicGap

@@ -4,10 +4,15 @@
  */
 package io.quorate.cluster.cdi.contract;
 
+import io.quorate.cluster.cdi.definition.InheritedConstraints;
+import io.quorate.cluster.spi.LogCode;
 import jakarta.enterprise.inject.Instance;
 import jakarta.enterprise.inject.spi.BeanManager;
 import jakarta.validation.ConstraintViolation;
 import jakarta.validation.ConstraintViolationException;
+import jakarta.validation.NoProviderFoundException;
+import jakarta.validation.Validation;
+import jakarta.validation.ValidationException;
 import jakarta.validation.Validator;
 import jakarta.validation.metadata.MethodDescriptor;
 import jakarta.validation.metadata.MethodType;
@@ -15,22 +20,63 @@ import java.lang.reflect.Method;
 import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
-/** Applies the constraints of a contract's parameters with the validator that is a bean. */
+/**
+ * Applies the constraints of a contract's parameters with the validator that is a bean, else the
+ * default one.
+ */
 final class ConstraintCheck implements ParameterCheck {
+  private static final Logger LOG = LoggerFactory.getLogger(ConstraintCheck.class);
+
   private final Optional<Validator> validator;
 
   ConstraintCheck(BeanManager manager, Class<?> contract) {
+    if (InheritedConstraints.areOnReplies(contract)) {
+      // A violation always means that nothing was written.
+      LOG.warn(
+          "{} constraints of return values are not checked on the contract {}",
+          LogCode.ANNOTATION_IGNORED,
+          contract.getName());
+    }
     Instance<Validator> found = manager.createInstance().select(Validator.class);
-    this.validator = found.stream().findFirst().filter(each -> hasConstraints(each, contract));
+    this.validator =
+        found.stream()
+            .findFirst()
+            // Open Liberty's bean works on threads of the server only; what it stands for, on any.
+            .map(bean -> bean.unwrap(Validator.class))
+            .or(() -> defaultValidator(contract))
+            .filter(each -> hasConstraints(each, contract));
+  }
+
+  private static Optional<Validator> defaultValidator(Class<?> contract) {
+    if (!InheritedConstraints.areOnParameters(contract)) {
+      return Optional.empty();
+    }
+    try {
+      return Optional.of(Validation.buildDefaultValidatorFactory().getValidator());
+    } catch (NoProviderFoundException e) {
+      LOG.warn(
+          "{} the constraints of the contract {} are not checked: there is no provider of Jakarta"
+              + " Validation",
+          LogCode.ANNOTATION_IGNORED,
+          contract.getName());
+      return Optional.empty();
+    }
   }
 
   private static boolean hasConstraints(Validator validator, Class<?> contract) {
-    return validator
-        .getConstraintsForClass(contract)
-        .getConstrainedMethods(MethodType.NON_GETTER, MethodType.GETTER)
-        .stream()
-        .anyMatch(MethodDescriptor::hasConstrainedParameters);
+    try {
+      return validator
+          .getConstraintsForClass(contract)
+          .getConstrainedMethods(MethodType.NON_GETTER, MethodType.GETTER)
+          .stream()
+          .anyMatch(MethodDescriptor::hasConstrainedParameters);
+    } catch (ValidationException e) {
+      throw new ValidationException(
+          "the constraints of the contract " + contract.getName() + ": " + e.getMessage(), e);
+    }
   }
 
   @Override

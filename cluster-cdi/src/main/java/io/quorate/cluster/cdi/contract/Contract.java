@@ -5,12 +5,16 @@
 package io.quorate.cluster.cdi.contract;
 
 import java.lang.reflect.Method;
+import java.lang.reflect.Type;
 import java.util.Map;
 
 /**
  * An interface that is injected.
  *
  * @param type the interface
+ * @param beanType the interface with the type arguments that its handler gives
+ * @param handler the name of its handler
  * @param operations its methods that are operations; the others are default methods
  */
-record Contract(Class<?> type, Map<Method, ContractOperation> operations) {}
+record Contract(
+    Class<?> type, Type beanType, String handler, Map<Method, ContractOperation> operations) {}

@@ -7,25 +7,31 @@ package io.quorate.cluster.cdi.contract;
 import io.quorate.cluster.Cluster;
 import io.quorate.cluster.cdi.definition.BeanCode;
 import io.quorate.cluster.cdi.definition.BeanProblems;
+import io.quorate.cluster.cdi.definition.ForDispatcher;
 import io.quorate.cluster.cdi.definition.HandlerBean;
+import io.quorate.cluster.cdi.definition.OperationAnnotations;
 import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.enterprise.context.spi.CreationalContext;
 import jakarta.enterprise.inject.Any;
 import jakarta.enterprise.inject.Default;
 import jakarta.enterprise.inject.spi.AfterBeanDiscovery;
+import jakarta.enterprise.inject.spi.Bean;
 import jakarta.enterprise.inject.spi.BeanManager;
 import jakarta.inject.Named;
 import java.lang.annotation.Annotation;
+import java.lang.reflect.Type;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** The beans of the contracts of all handlers. */
 public final class ContractBeans {
@@ -33,9 +39,11 @@ public final class ContractBeans {
 
   private final BeanManager manager;
   private final BeanProblems problems;
+  private final ContractBindings bindings;
   private final Supplier<Duration> timeout;
   private final Supplier<Optional<? extends Executor>> completions;
   private final List<Offer> offers = new ArrayList<>();
+  private final Map<Class<?>, ParameterCheck> validations = new ConcurrentHashMap<>();
 
   /**
    * Beans that call the cluster.
@@ -46,10 +54,12 @@ public final class ContractBeans {
   public ContractBeans(
       BeanManager manager,
       BeanProblems problems,
+      ContractBindings bindings,
       Supplier<Duration> timeout,
       Supplier<Optional<? extends Executor>> completions) {
     this.manager = manager;
     this.problems = problems;
+    this.bindings = bindings;
     this.timeout = timeout;
     this.completions = completions;
   }
@@ -57,8 +67,8 @@ public final class ContractBeans {
   /** Reads the contracts of all handlers. */
   public void read(List<HandlerBean> handlers) {
     for (HandlerBean handler : handlers) {
-      ContractReader reader = new ContractReader(handler.javaClass(), problems);
-      for (Class<?> type : ContractReader.contracts(handler.javaClass())) {
+      ContractReader reader = new ContractReader(handler, problems);
+      for (Class<?> type : OperationAnnotations.contracts(handler.javaClass())) {
         offer(reader, type, handler);
       }
     }
@@ -66,9 +76,10 @@ public final class ContractBeans {
 
   private void offer(ContractReader reader, Class<?> type, HandlerBean handler) {
     Set<Annotation> qualifiers = qualifiers(handler);
+    Contract contract = reader.read(type);
     Optional<Offer> other =
         offers.stream()
-            .filter(offer -> offer.contract().type() == type)
+            .filter(offer -> offer.contract().beanType().equals(contract.beanType()))
             .filter(offer -> offer.qualifiers().equals(qualifiers))
             .findFirst();
     if (other.isPresent()) {
@@ -83,7 +94,7 @@ public final class ContractBeans {
           "give one of the handlers a qualifier, which its contract then has, or another contract");
       return;
     }
-    offers.add(new Offer(reader.read(type), handler.javaClass(), qualifiers));
+    offers.add(new Offer(contract, handler.javaClass(), qualifiers));
   }
 
   /** A handler's own qualifiers are its contracts'; names are not. */
@@ -102,68 +113,80 @@ public final class ContractBeans {
       AfterBeanDiscovery event, Function<CallDefaults, Cluster> clusters, CustomCalls custom) {
     Cluster plain = clusters.apply(CallDefaults.NONE);
     for (Offer offer : offers) {
-      add(event, offer.contract(), plain, CallDefaults.NONE, offer.qualifiers());
+      Contract contract = offer.contract();
+      event
+          .addBean()
+          .id("quorate:contract:" + contract.beanType().getTypeName() + ":" + offer.qualifiers())
+          .beanClass(contract.type())
+          .types(contract.beanType(), Object.class)
+          .qualifiers(offer.qualifiers())
+          .scope(ApplicationScoped.class)
+          .createWith(context -> create(contract, plain, CallDefaults.NONE, context))
+          .destroyWith((proxy, context) -> ContractHandler.close(proxy));
     }
     for (int i = 0; i < custom.wanted().size(); i++) {
       CustomCalls.Wanted wanted = custom.wanted().get(i);
-      Set<Annotation> qualifiers = Set.of(new CallDefaultsOf.Literal(i), Any.Literal.INSTANCE);
       if (wanted.type() == Cluster.class) {
-        event
-            .<Cluster>addBean()
-            .id("quorate:cluster:" + i)
-            .beanClass(ContractBeans.class)
-            .types(Cluster.class, Object.class)
-            .qualifiers(qualifiers)
-            .scope(ApplicationScoped.class)
-            .createWith(context -> clusters.apply(wanted.defaults()));
+        event.addBean(
+            new CallDefaultsBean(
+                "", Cluster.class, i, context -> clusters.apply(wanted.defaults())));
       }
-      offers.stream()
-          .filter(offer -> offer.contract().type() == wanted.type())
-          .filter(offer -> offer.qualifiers().containsAll(wanted.qualifiers()))
-          .findFirst()
-          .ifPresent(offer -> add(event, offer.contract(), plain, wanted.defaults(), qualifiers));
+      for (Offer offer : offers) {
+        Contract contract = offer.contract();
+        if (wanted.type().equals(contract.beanType())
+            && offer.qualifiers().containsAll(wanted.qualifiers())) {
+          event.addBean(
+              new CallDefaultsBean(
+                  contract.handler(),
+                  contract.beanType(),
+                  i,
+                  context ->
+                      alternative(offer, context)
+                          .orElseGet(() -> create(contract, plain, wanted.defaults(), context))));
+        }
+      }
     }
   }
 
-  private void add(
-      AfterBeanDiscovery event,
-      Contract contract,
-      Cluster cluster,
-      CallDefaults defaults,
-      Set<Annotation> qualifiers) {
-    ContractCalls calls = new ContractCalls(cluster, defaults, timeout, completions);
-    Map<Object, Interception> interceptions = new HashMap<>();
-    event
-        .addBean()
-        .id("quorate:contract:" + contract.type().getName() + ":" + qualifiers)
-        .beanClass(contract.type())
-        .types(contract.type(), Object.class)
-        .qualifiers(qualifiers)
-        .scope(ApplicationScoped.class)
-        .createWith(
-            context -> {
-              Interception interception = new Interception(manager, context, contract);
-              ParameterCheck parameters = ParameterCheck.of(manager, contract.type());
-              Object proxy = ContractHandler.proxy(contract, calls, interception, parameters);
-              synchronized (interceptions) {
-                interceptions.put(proxy, interception);
-              }
-              return proxy;
-            })
-        .destroyWith(
-            (proxy, context) -> {
-              synchronized (interceptions) {
-                Optional.ofNullable(interceptions.remove(proxy)).ifPresent(Interception::close);
-              }
-            });
+  private Object create(
+      Contract contract, Cluster cluster, CallDefaults defaults, CreationalContext<?> context) {
+    return ContractHandler.proxy(
+        contract,
+        new ContractCalls(cluster, defaults, timeout, completions),
+        new Interception(manager, context, contract, bindings),
+        validation(contract));
   }
 
-  /** Finds decorators of contracts: none would ever be called, as a contract is no class. */
-  public void checkDecorators() {
+  /** Gets the validators while a thread of the runtime is current: a first call may be on any. */
+  public void prepareValidation() {
+    offers.forEach(offer -> validation(offer.contract()));
+  }
+
+  private ParameterCheck validation(Contract contract) {
+    return validations.computeIfAbsent(contract.type(), type -> ParameterCheck.of(manager, type));
+  }
+
+  /** What replaces a contract does so at injection points with options too. */
+  private Optional<Object> alternative(Offer offer, CreationalContext<?> context) {
+    Type type = offer.contract().beanType();
+    Set<Bean<?>> beans = manager.getBeans(type, offer.qualifiers().toArray(Annotation[]::new));
+    return beans.stream().anyMatch(Bean::isAlternative)
+        ? Optional.of(manager.getReference(manager.resolve(beans), type, context))
+        : Optional.empty();
+  }
+
+  /** Finds interceptors that would not be called, and decorators: a contract is no class. */
+  public void check() {
+    offers.stream()
+        .map(offer -> offer.contract().type())
+        .distinct()
+        .forEach(type -> bindings.check(type, problems));
     for (Offer offer : offers) {
       manager
           .resolveDecorators(
-              Set.of(offer.contract().type()), offer.qualifiers().toArray(Annotation[]::new))
+              Set.of(offer.contract().beanType()),
+              Stream.concat(offer.qualifiers().stream(), Stream.of(ForDispatcher.Literal.INSTANCE))
+                  .toArray(Annotation[]::new))
           .forEach(
               decorator ->
                   problems.add(

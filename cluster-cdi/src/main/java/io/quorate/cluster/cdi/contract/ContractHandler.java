@@ -48,6 +48,14 @@ final class ContractHandler implements InvocationHandler {
         new ContractHandler(contract, calls, interception, parameters));
   }
 
+  /** Destroys the interceptors of an object, if it is a contract's. */
+  static void close(Object object) {
+    if (Proxy.isProxyClass(object.getClass())
+        && Proxy.getInvocationHandler(object) instanceof ContractHandler handler) {
+      handler.interception.close();
+    }
+  }
+
   @Override
   public @Nullable Object invoke(Object proxy, Method method, @Nullable Object @Nullable [] given)
       throws Throwable {
@@ -60,6 +68,9 @@ final class ContractHandler implements InvocationHandler {
         operation == null
             ? defaults.computeIfAbsent(method, ContractHandler::special).bindTo(proxy)
             : null;
+    if (written != null && method.isBridge()) {
+      return written.invokeWithArguments(arguments); // What it calls is intercepted.
+    }
     return interception.around(
         proxy,
         method,

@@ -15,7 +15,7 @@ import java.util.Optional;
  *
  * @param method the method of the interface
  * @param read whether it is a read
- * @param name the operation's name
+ * @param name the operation's name, with its handler's
  * @param version its version
  * @param payloadAt which argument is the payload, or -1
  * @param reply what the reply is decoded to

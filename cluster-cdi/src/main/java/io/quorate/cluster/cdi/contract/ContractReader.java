@@ -4,23 +4,23 @@
  */
 package io.quorate.cluster.cdi.contract;
 
-import io.quorate.cluster.ClusterContract;
+import io.leangen.geantyref.GenericTypeReflector;
 import io.quorate.cluster.Consistency;
 import io.quorate.cluster.Deadline;
-import io.quorate.cluster.LeaderContext;
 import io.quorate.cluster.OnLeader;
 import io.quorate.cluster.OnRead;
 import io.quorate.cluster.OnWrite;
-import io.quorate.cluster.WriteContext;
+import io.quorate.cluster.OperationContext;
 import io.quorate.cluster.cdi.definition.BeanCode;
 import io.quorate.cluster.cdi.definition.BeanProblems;
+import io.quorate.cluster.cdi.definition.HandlerBean;
 import io.quorate.cluster.cdi.definition.OperationAnnotations;
 import java.lang.annotation.Annotation;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
-import java.util.Arrays;
+import java.lang.reflect.ParameterizedType;
+import java.lang.reflect.Type;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -30,37 +30,31 @@ final class ContractReader {
   private static final int ABSENT = -1;
 
   private final Class<?> handler;
+  private final String handlerName;
   private final BeanProblems problems;
 
-  ContractReader(Class<?> handler, BeanProblems problems) {
-    this.handler = handler;
+  ContractReader(HandlerBean handler, BeanProblems problems) {
+    this.handler = handler.javaClass();
+    this.handlerName = handler.name();
     this.problems = problems;
-  }
-
-  /** The interfaces of a handler that are contracts. */
-  static List<Class<?>> contracts(Class<?> handler) {
-    return OperationAnnotations.interfaces(handler).stream()
-        .filter(
-            type ->
-                type.isAnnotationPresent(ClusterContract.class)
-                    || Arrays.stream(type.getMethods())
-                        .anyMatch(method -> OperationAnnotations.on(method).isPresent()))
-        .toList();
   }
 
   /** The contract of an interface; what is wrong is added to the problems. */
   Contract read(Class<?> type) {
     Map<Method, ContractOperation> operations = new LinkedHashMap<>();
-    if (type.getTypeParameters().length > 0) {
+    Type beanType = GenericTypeReflector.getExactSuperType(handler, type);
+    if (type.getTypeParameters().length > 0 && !(beanType instanceof ParameterizedType)) {
       problems.add(
           BeanCode.GENERIC_CONTRACT,
           type,
-          "has type parameters, so that payloads and replies cannot be decoded",
-          "write an interface without them that extends nothing generic");
-      return new Contract(type, operations);
+          "has type parameters that "
+              + handler.getName()
+              + " leaves open, so that payloads and replies cannot be decoded",
+          "write a class or subclass that gives type arguments, as in Store<Order>");
+      return new Contract(type, beanType, handlerName, operations);
     }
     for (Method method : type.getMethods()) {
-      if (Modifier.isStatic(method.getModifiers())) {
+      if (Modifier.isStatic(method.getModifiers()) || method.isBridge()) {
         continue;
       }
       Optional<Annotation> role = role(method);
@@ -75,7 +69,7 @@ final class ContractReader {
             "add @OnWrite, @OnRead or @OnLeader to it, or make it a default method");
       }
     }
-    return new Contract(type, operations);
+    return new Contract(type, beanType, handlerName, operations);
   }
 
   private Optional<Annotation> role(Method method) {
@@ -84,8 +78,8 @@ final class ContractReader {
       return own;
     }
     return OperationAnnotations.methods(handler).stream()
-        .filter(below -> OperationAnnotations.sameSignature(below, method))
-        .flatMap(below -> OperationAnnotations.on(below).stream())
+        .filter(below -> OperationAnnotations.sameSignature(below, method, handler))
+        .flatMap(below -> OperationAnnotations.of(below, handler).stream())
         .findFirst();
   }
 
@@ -98,8 +92,17 @@ final class ContractReader {
           "add a method with that annotation to the handler");
       return Optional.empty();
     }
+    if (name(role).equals(OperationContext.ANY)) {
+      problems.add(
+          BeanCode.CONTRACT_METHOD,
+          method,
+          "takes any name, and a call of a contract gives none",
+          "keep it in the handler alone, and call it through Cluster");
+      return Optional.empty();
+    }
     int payload = payloadAt(method);
-    Optional<ReturnType> returned = ReturnType.of(method, role instanceof OnRead, problems);
+    Optional<ReturnType> returned =
+        ReturnType.of(method, handler, role instanceof OnRead, problems);
     if (returned.isEmpty()) {
       return Optional.empty();
     }
@@ -109,7 +112,7 @@ final class ContractReader {
         new ContractOperation(
             method,
             role instanceof OnRead,
-            name(role),
+            handlerName + "/" + name(role),
             version(role),
             payload,
             reply.reply(),
@@ -133,7 +136,7 @@ final class ContractReader {
     int found = ABSENT;
     Class<?>[] types = method.getParameterTypes();
     for (int i = 0; i < types.length; i++) {
-      if (types[i] == WriteContext.class || types[i] == LeaderContext.class) {
+      if (OperationContext.class.isAssignableFrom(types[i])) {
         continue;
       }
       if (found != ABSENT) {

@@ -32,7 +32,7 @@ public final class CustomCalls {
   }
 
   /** Looks at one injection point of a contract or of the cluster. */
-  public void look(ProcessInjectionPoint<?, ?> event) {
+  public void collect(ProcessInjectionPoint<?, ?> event) {
     InjectionPoint point = event.getInjectionPoint();
     Annotated annotated = point.getAnnotated();
     if (!annotated.isAnnotationPresent(Deadline.class)

@@ -7,13 +7,11 @@ package io.quorate.cluster.cdi.contract;
 import jakarta.enterprise.context.spi.Contextual;
 import jakarta.enterprise.context.spi.CreationalContext;
 import jakarta.enterprise.inject.spi.BeanManager;
-import jakarta.enterprise.inject.spi.InterceptionType;
 import jakarta.enterprise.inject.spi.Interceptor;
 import java.lang.annotation.Annotation;
 import java.lang.reflect.Method;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -41,33 +39,20 @@ final class Interception implements AutoCloseable {
   private final List<CreationalContext<?>> contexts = new ArrayList<>();
 
   /** For the object that is created in the creational context of its bean. */
-  Interception(BeanManager manager, CreationalContext<?> bean, Contract contract) {
+  Interception(
+      BeanManager manager,
+      CreationalContext<?> bean,
+      Contract contract,
+      ContractBindings bindings) {
     this.manager = manager;
     this.bean = bean;
     for (Method method : contract.type().getMethods()) {
-      Map<Class<?>, Annotation> bindings = new LinkedHashMap<>();
-      // What protects an interface protects its methods wherever it is extended.
-      add(bindings, Set.of(method.getDeclaringClass().getAnnotations()));
-      add(bindings, Set.of(contract.type().getAnnotations()));
-      add(bindings, Set.of(method.getAnnotations()));
-      if (!bindings.isEmpty()) {
-        List<Interceptor<?>> chain =
-            manager.resolveInterceptors(
-                InterceptionType.AROUND_INVOKE, bindings.values().toArray(Annotation[]::new));
-        chain.forEach(interceptor -> instances.computeIfAbsent(interceptor, this::create));
-        if (!chain.isEmpty()) {
-          chains.put(method, new Chain(chain, Set.copyOf(bindings.values())));
-        }
-      }
-    }
-  }
-
-  private void add(Map<Class<?>, Annotation> bindings, Set<Annotation> annotations) {
-    for (Annotation annotation : annotations) {
-      Class<? extends Annotation> type = annotation.annotationType();
-      if (manager.isInterceptorBinding(type)) {
-        bindings.put(type, annotation);
-        add(bindings, manager.getInterceptorBindingDefinition(type));
+      Chain chain = bindings.chain(contract.type(), method);
+      chain
+          .interceptors()
+          .forEach(interceptor -> instances.computeIfAbsent(interceptor, this::create));
+      if (!chain.interceptors().isEmpty()) {
+        chains.put(method, chain);
       }
     }
   }

@@ -4,6 +4,7 @@
  */
 package io.quorate.cluster.cdi.contract;
 
+import io.leangen.geantyref.GenericTypeReflector;
 import io.quorate.cluster.ReadResult;
 import io.quorate.cluster.cdi.definition.BeanCode;
 import io.quorate.cluster.cdi.definition.BeanProblems;
@@ -24,8 +25,12 @@ import java.util.concurrent.CompletionStage;
  */
 record ReturnType(Type reply, boolean stage, boolean result) {
 
-  static Optional<ReturnType> of(Method method, boolean read, BeanProblems problems) {
-    Type type = method.getGenericReturnType();
+  static Optional<ReturnType> of(
+      Method method, Class<?> handler, boolean read, BeanProblems problems) {
+    Type type =
+        method.getDeclaringClass().getTypeParameters().length == 0
+            ? method.getGenericReturnType()
+            : GenericTypeReflector.getReturnType(method, handler);
     boolean stage = isA(type, CompletionStage.class) || isA(type, CompletableFuture.class);
     if (stage && !(type instanceof ParameterizedType)) {
       return refused(method, problems, "a stage of nothing known", "write CompletionStage<Reply>");

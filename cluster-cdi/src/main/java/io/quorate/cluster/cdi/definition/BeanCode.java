@@ -25,12 +25,16 @@ public enum BeanCode {
   CONTRACT_RETURN("QD107"),
   /** A deadline or consistency that cannot be. */
   CALL_OPTION("QD108"),
-  /** A contract with type variables. */
+  /** A contract whose type variables its handler leaves open. */
   GENERIC_CONTRACT("QD109"),
   /** A contract's operation that its handler does not have. */
   MISSING_OPERATION("QD110"),
   /** A decorator of a contract, which would never be called. */
-  DECORATED_CONTRACT("QD111");
+  DECORATED_CONTRACT("QD111"),
+  /** A handler that is no bean, or a bean with a handler's methods that is no handler. */
+  NOT_A_BEAN("QD112"),
+  /** An annotation that promises a check which nothing would make. */
+  NOT_ENFORCED("QD113");
 
   private final String number;
 

@@ -44,6 +44,6 @@ public final class BeanProblems {
 
   /** Everything so far. */
   public List<DefinitionProblem> list() {
-    return List.copyOf(found);
+    return found.stream().distinct().toList();
   }
 }

@@ -4,6 +4,7 @@
  */
 package io.quorate.cluster.cdi.definition;
 
+import io.quorate.cluster.ClusterHandler;
 import jakarta.enterprise.inject.spi.AnnotatedType;
 import jakarta.enterprise.inject.spi.Bean;
 import jakarta.enterprise.inject.spi.BeanManager;
@@ -18,6 +19,13 @@ import java.util.Set;
  * @param qualifiers what the application qualified it with; they go to its contracts
  */
 public record HandlerBean(Bean<?> bean, AnnotatedType<?> type, Set<Annotation> qualifiers) {
+  /** The name of its state; that of its class if only an extension has made it a handler. */
+  public String name() {
+    return HandlerBeans.annotation(javaClass())
+        .map(ClusterHandler::value)
+        .orElse(javaClass().getName());
+  }
+
   /** The class as it was written. */
   public Class<?> javaClass() {
     return type.getJavaClass();

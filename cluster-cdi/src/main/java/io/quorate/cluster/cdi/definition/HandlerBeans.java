@@ -4,61 +4,185 @@
  */
 package io.quorate.cluster.cdi.definition;
 
+import io.leangen.geantyref.GenericTypeReflector;
 import io.quorate.cluster.ClusterHandler;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.enterprise.context.Dependent;
+import jakarta.enterprise.inject.AmbiguousResolutionException;
+import jakarta.enterprise.inject.Any;
+import jakarta.enterprise.inject.Specializes;
+import jakarta.enterprise.inject.Typed;
+import jakarta.enterprise.inject.spi.Annotated;
+import jakarta.enterprise.inject.spi.AnnotatedMember;
 import jakarta.enterprise.inject.spi.AnnotatedType;
+import jakarta.enterprise.inject.spi.Bean;
+import jakarta.enterprise.inject.spi.BeanAttributes;
 import jakarta.enterprise.inject.spi.BeanManager;
 import jakarta.enterprise.inject.spi.ProcessAnnotatedType;
-import jakarta.enterprise.inject.spi.ProcessManagedBean;
+import jakarta.enterprise.inject.spi.ProcessBeanAttributes;
 import java.lang.annotation.Annotation;
+import java.lang.reflect.Type;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.LinkedHashSet;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Collects the handler beans of an application while the container discovers them. */
 public final class HandlerBeans {
-  private final Map<Class<?>, Set<Annotation>> qualifiers = new HashMap<>();
-  private final List<HandlerBean> beans = new ArrayList<>();
+  /** By the class, or by the method or field that produces it. */
+  private final Map<Object, Set<Annotation>> qualifiers = new HashMap<>();
 
-  /** Keeps a handler's qualifiers for its contracts, and hides its bean from everybody else. */
+  private final List<HandlerBean> managed = new ArrayList<>();
+  private final List<HandlerBean> produced = new ArrayList<>();
+  private List<HandlerBean> chosen = List.of();
+
+  /** Whether a class is a handler or specializes one, or a producer makes one. */
+  public static boolean isHandler(Annotated annotated) {
+    return annotated.isAnnotationPresent(ClusterHandler.class)
+        || (annotated instanceof AnnotatedType<?> type
+            ? withSpecialized(type.getJavaClass())
+                .anyMatch(each -> each.isAnnotationPresent(ClusterHandler.class))
+            : annotation(classOf(annotated)).isPresent());
+  }
+
+  /** That of a class, or of its nearest superclass with one. */
+  static Optional<ClusterHandler> annotation(Class<?> type) {
+    return Optional.ofNullable(type.getAnnotation(ClusterHandler.class))
+        .or(() -> Optional.ofNullable(type.getSuperclass()).flatMap(HandlerBeans::annotation));
+  }
+
+  /** The class of a bean or product. */
+  public static Class<?> classOf(Annotated annotated) {
+    return GenericTypeReflector.erase(annotated.getBaseType());
+  }
+
+  /**
+   * Keeps a handler's qualifiers for its contracts, and hides its bean from everybody else. Done to
+   * the class, as a bean that specializes another must have all types of that.
+   */
   public void hide(ProcessAnnotatedType<?> event, BeanManager manager) {
     AnnotatedType<?> type = event.getAnnotatedType();
-    Set<Annotation> own = new LinkedHashSet<>();
-    type.getAnnotations().stream()
-        .filter(annotation -> manager.isQualifier(annotation.annotationType()))
-        .forEach(own::add);
-    qualifiers.put(type.getJavaClass(), own);
+    Predicate<Annotation> isQualifier = each -> manager.isQualifier(each.annotationType());
+    qualifiers.put(
+        type.getJavaClass(),
+        type.getAnnotations().stream().filter(isQualifier).collect(Collectors.toSet()));
+    Typed typed = type.getAnnotation(Typed.class);
+    Collection<? extends Type> types =
+        typed == null ? type.getTypeClosure() : List.of(typed.value());
+    Class<?>[] visible = visible(types).map(GenericTypeReflector::erase).toArray(Class<?>[]::new);
     event
         .configureAnnotatedType()
-        .remove(annotation -> manager.isQualifier(annotation.annotationType()))
+        .remove(isQualifier.or(Typed.class::isInstance))
+        .add(Typed.Literal.of(visible))
         .add(ForDispatcher.Literal.INSTANCE);
+    if (!type.isAnnotationPresent(ClusterHandler.class)) {
+      annotation(type.getJavaClass()).ifPresent(event.configureAnnotatedType()::add);
+    }
   }
 
-  /** Notes a bean that is enabled. */
-  public void add(ProcessManagedBean<?> event) {
-    AnnotatedType<?> type = event.getAnnotatedBeanClass();
-    beans.add(
+  /**
+   * The same for a producer. Without a scope its product is application scoped, like any handler.
+   */
+  public void hide(ProcessBeanAttributes<?> event, AnnotatedMember<?> producer) {
+    BeanAttributes<?> bean = event.getBeanAttributes();
+    qualifiers.put(producer.getJavaMember(), bean.getQualifiers());
+    event
+        .configureBeanAttributes()
+        .types(visible(bean.getTypes()).toArray(Type[]::new))
+        .qualifiers(ForDispatcher.Literal.INSTANCE, Any.Literal.INSTANCE)
+        .name(null)
+        .scope(bean.getScope() == Dependent.class ? ApplicationScoped.class : bean.getScope());
+  }
+
+  /**
+   * A qualifier hides nothing from {@code @Any}, so the types of its contracts go too. Others stay,
+   * for its decorators.
+   */
+  private static Stream<? extends Type> visible(Collection<? extends Type> types) {
+    return types.stream()
+        .filter(type -> !OperationAnnotations.isContract(GenericTypeReflector.erase(type)));
+  }
+
+  /** Notes a class that is an enabled bean. */
+  public void add(Bean<?> bean, AnnotatedType<?> type) {
+    Set<Annotation> all = new HashSet<>();
+    withSpecialized(type.getJavaClass())
+        .forEach(each -> all.addAll(qualifiers.getOrDefault(each, Set.of())));
+    managed.add(new HandlerBean(bean, type, all));
+  }
+
+  /** Notes a producer that is enabled. */
+  public void add(Bean<?> bean, AnnotatedMember<?> producer, BeanManager manager) {
+    produced.add(
         new HandlerBean(
-            event.getBean(), type, qualifiers.getOrDefault(type.getJavaClass(), Set.of())));
+            bean,
+            manager.createAnnotatedType(classOf(producer)),
+            qualifiers.getOrDefault(producer.getJavaMember(), Set.of())));
   }
 
-  /** Whether a class is a handler. */
-  public static boolean isHandler(AnnotatedType<?> type) {
-    return type.isAnnotationPresent(ClusterHandler.class);
+  /** A class, and those that it specializes. */
+  private static Stream<Class<?>> withSpecialized(Class<?> type) {
+    Class<?> parent = type.getSuperclass();
+    return parent != null && type.isAnnotationPresent(Specializes.class)
+        ? Stream.concat(Stream.of(type), withSpecialized(parent))
+        : Stream.of(type);
+  }
+
+  /** After discovery: leaves out those that a specialization or an alternative replaces. */
+  public void choose(BeanManager manager, BeanProblems problems) {
+    Set<Class<?>> replaced = new HashSet<>();
+
+    managed.forEach(each -> withSpecialized(each.javaClass()).skip(1).forEach(replaced::add));
+    chosen =
+        Stream.concat(
+                produced.stream(),
+                managed.stream().filter(each -> !replaced.contains(each.javaClass())))
+            .collect(Collectors.groupingBy(HandlerBean::name))
+            .values()
+            .stream()
+            .flatMap(sameName -> resolve(sameName, manager))
+            .sorted(Comparator.comparing(handler -> handler.javaClass().getName()))
+            .toList();
+    for (HandlerBean product : produced) {
+      if (chosen.contains(product)
+          && managed.stream()
+              .anyMatch(each -> each.name().equals(product.name()) && chosen.contains(each))) {
+        problems.add(
+            BeanCode.NOT_A_BEAN,
+            product.javaClass(),
+            "is produced by "
+                + product.bean().getBeanClass().getName()
+                + " and is a bean by itself, and only one can hold the state",
+            "mark the class @Vetoed to use the product, or remove the producer");
+      }
+    }
+  }
+
+  private static Stream<HandlerBean> resolve(List<HandlerBean> sameName, BeanManager manager) {
+    Set<Bean<?>> beans = sameName.stream().map(HandlerBean::bean).collect(Collectors.toSet());
+    try {
+      Bean<?> winner = manager.resolve(beans);
+      return sameName.stream().filter(each -> winner == null || each.bean().equals(winner));
+    } catch (AmbiguousResolutionException e) {
+      return sameName.stream(); // Reported with the other definition errors.
+    }
   }
 
   /** Whether a class is one of the handlers that were found. */
-  public boolean contains(Class<?> type) {
+  boolean contains(Class<?> type) {
     return qualifiers.containsKey(type);
   }
 
-  /** The enabled handlers, ordered by their classes' names. */
+  /** The handlers of the node, ordered by their classes' names. */
   public List<HandlerBean> all() {
-    return beans.stream()
-        .sorted(Comparator.comparing(handler -> handler.javaClass().getName()))
-        .toList();
+    return chosen;
   }
 }

@@ -37,8 +37,9 @@ public final class HandlerCheck {
               + scope.getSimpleName()
               + ", as @ClusterHandler makes it application scoped, or use @Singleton");
     }
+    new SecurityAnnotations(manager, problems).check(handler.javaClass());
     new ReplicatedCalls(manager, problems).check(handler);
-    manager.resolveDecorators(handler.bean().getTypes(), qualifiers(handler)).stream()
+    manager.resolveDecorators(handler.type().getTypeClosure(), qualifiers(handler)).stream()
         .filter(decorator -> !ReplicatedCalls.isDeterministic(decorator.getBeanClass()))
         .forEach(
             decorator ->

@@ -31,11 +31,30 @@ public final class InheritedConstraints {
             method -> method.remove(each -> each.annotationType().getName().startsWith(BINDING)));
   }
 
+  /** Whether an interface, or one that it extends, has constraints on parameters. */
+  public static boolean areOnParameters(Class<?> contract) {
+    return methods(contract).anyMatch(InheritedConstraints::hasConstrainedParameter);
+  }
+
+  /** Whether an interface, or one that it extends, has constraints on return values. */
+  public static boolean areOnReplies(Class<?> contract) {
+    return methods(contract).anyMatch(method -> isConstrained(method.getAnnotatedReturnType()));
+  }
+
+  private static Stream<Method> methods(Class<?> contract) {
+    return Arrays.stream(contract.getMethods())
+        .flatMap(method -> OperationAnnotations.declarations(method, contract));
+  }
+
   /** Whether the method itself says what is allowed, which is a mistake to be told. */
   private static boolean isConstrained(Method method) {
     return isConstrained((AnnotatedElement) method)
         || isConstrained(method.getAnnotatedReturnType())
-        || Arrays.stream(method.getParameters()).anyMatch(InheritedConstraints::isConstrained)
+        || hasConstrainedParameter(method);
+  }
+
+  private static boolean hasConstrainedParameter(Method method) {
+    return Arrays.stream(method.getParameters()).anyMatch(InheritedConstraints::isConstrained)
         || Arrays.stream(method.getAnnotatedParameterTypes())
             .anyMatch(InheritedConstraints::isConstrained);
   }

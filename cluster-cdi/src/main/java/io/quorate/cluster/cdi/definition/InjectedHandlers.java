@@ -4,6 +4,7 @@
  */
 package io.quorate.cluster.cdi.definition;
 
+import io.quorate.cluster.ClusterHandler;
 import jakarta.enterprise.inject.Instance;
 import jakarta.enterprise.inject.spi.InjectionPoint;
 import jakarta.enterprise.inject.spi.ProcessInjectionPoint;
@@ -25,11 +26,12 @@ public final class InjectedHandlers {
   }
 
   /** Looks at one injection point. */
-  public static void look(
+  public static void check(
       ProcessInjectionPoint<?, ?> event, HandlerBeans handlers, BeanProblems problems) {
     InjectionPoint point = event.getInjectionPoint();
     Type type = type(point);
-    if (!(type instanceof Class<?> handler) || !handlers.contains(handler)) {
+    if (!(type instanceof Class<?> handler)
+        || !(handler.isAnnotationPresent(ClusterHandler.class) || handlers.contains(handler))) {
       return;
     }
     problems.add(

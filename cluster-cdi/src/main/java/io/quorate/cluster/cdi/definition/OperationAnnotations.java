@@ -4,6 +4,8 @@
  */
 package io.quorate.cluster.cdi.definition;
 
+import io.leangen.geantyref.GenericTypeReflector;
+import io.quorate.cluster.ClusterContract;
 import io.quorate.cluster.OnLeader;
 import io.quorate.cluster.OnRead;
 import io.quorate.cluster.OnWrite;
@@ -30,16 +32,32 @@ public final class OperationAnnotations {
         .findFirst();
   }
 
-  /** What a handler's method says, or the method of an interface that it implements. */
+  /** What a handler's method says, or one that it implements or overrides. */
   public static Optional<Annotation> of(Method method, Class<?> handler) {
-    return on(method)
-        .or(
-            () ->
-                interfaces(handler).stream()
-                    .flatMap(type -> Arrays.stream(type.getDeclaredMethods()))
-                    .filter(above -> sameSignature(above, method))
-                    .flatMap(above -> on(above).stream())
-                    .findFirst());
+    return declarations(method, handler).flatMap(each -> on(each).stream()).findFirst();
+  }
+
+  /** A method, and those of its signature in the interfaces and superclasses of a type. */
+  public static Stream<Method> declarations(Method method, Class<?> type) {
+    Stream<Method> all =
+        Stream.concat(
+            interfaces(type).stream().flatMap(each -> Arrays.stream(each.getDeclaredMethods())),
+            methods(type).stream());
+    return Stream.concat(Stream.of(method), all.filter(each -> sameSignature(each, method, type)));
+  }
+
+  /** Whether a type is an interface with operations. */
+  public static boolean isContract(Class<?> type) {
+    return type.isInterface()
+        && (type.isAnnotationPresent(ClusterContract.class)
+            || Stream.concat(Stream.of(type), interfaces(type).stream())
+                .flatMap(each -> Arrays.stream(each.getDeclaredMethods()))
+                .anyMatch(method -> on(method).isPresent()));
+  }
+
+  /** The interfaces of a class that are contracts. */
+  public static List<Class<?>> contracts(Class<?> type) {
+    return interfaces(type).stream().filter(OperationAnnotations::isContract).toList();
   }
 
   /** Every interface of a class. */
@@ -68,9 +86,16 @@ public final class OperationAnnotations {
         .toList();
   }
 
-  /** Whether two methods have one name and parameters. */
-  public static boolean sameSignature(Method one, Method other) {
+  /** Whether two methods have one name and parameters, as members of a type. */
+  public static boolean sameSignature(Method one, Method other, Class<?> type) {
     return one.getName().equals(other.getName())
-        && Arrays.equals(one.getParameterTypes(), other.getParameterTypes());
+        && (Arrays.equals(one.getParameterTypes(), other.getParameterTypes())
+            || parameters(one, type).equals(parameters(other, type)));
+  }
+
+  private static List<?> parameters(Method method, Class<?> type) {
+    return Arrays.stream(GenericTypeReflector.getParameterTypes(method, type))
+        .map(GenericTypeReflector::erase)
+        .toList();
   }
 }

@@ -69,8 +69,11 @@ final class ReplicatedCalls {
   }
 
   private static boolean isReplicated(AnnotatedMethod<?> method, Class<?> handler) {
-    return method.isAnnotationPresent(SaveSnapshot.class)
-        || method.isAnnotationPresent(LoadSnapshot.class)
+    return OperationAnnotations.declarations(method.getJavaMember(), handler)
+            .anyMatch(
+                each ->
+                    each.isAnnotationPresent(SaveSnapshot.class)
+                        || each.isAnnotationPresent(LoadSnapshot.class))
         || OperationAnnotations.of(method.getJavaMember(), handler)
             .filter(OnWrite.class::isInstance)
             .isPresent();

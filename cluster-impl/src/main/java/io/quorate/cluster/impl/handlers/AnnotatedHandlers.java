@@ -12,6 +12,7 @@ import io.quorate.cluster.OnRead;
 import io.quorate.cluster.OnTopic;
 import io.quorate.cluster.OnTopicGap;
 import io.quorate.cluster.OnWrite;
+import io.quorate.cluster.OperationContext;
 import io.quorate.cluster.SaveSnapshot;
 import io.quorate.cluster.WriteContext;
 import io.quorate.cluster.spi.HandlerDefinition;
@@ -19,16 +20,15 @@ import io.quorate.cluster.spi.OperationDefinition.Kind;
 import java.lang.annotation.Annotation;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
-import java.util.ArrayList;
+import java.lang.reflect.ParameterizedType;
 import java.util.Arrays;
-import java.util.Comparator;
-import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Reads the annotations of a handler's class into a {@link HandlerDefinition}. The bean may be of a
- * sub-class that a container made: what is annotated is looked for from the class with {@code
- * ClusterHandler} upwards, and called on the bean, so that the sub-class sees the call.
+ * sub-class that a container made: what is annotated is looked for from the lowest class with an
+ * annotation of its own upwards, and called on the bean, so that the sub-class sees the call.
  */
 final class AnnotatedHandlers {
   private final Class<?> handler;
@@ -48,11 +48,11 @@ final class AnnotatedHandlers {
 
   /** The definition of a class, to be checked only; it cannot be called without a bean. */
   static HandlerDefinition definition(Class<?> type, @Nullable Object bean, Problems problems) {
-    Class<?> handler = type;
-    while (handler != null && !handler.isAnnotationPresent(ClusterHandler.class)) {
-      handler = handler.getSuperclass();
+    Class<?> annotated = type;
+    while (annotated != null && !annotated.isAnnotationPresent(ClusterHandler.class)) {
+      annotated = annotated.getSuperclass();
     }
-    if (handler == null) {
+    if (annotated == null) {
       problems.add(
           DefinitionCode.NOT_A_HANDLER,
           type.getName(),
@@ -60,20 +60,34 @@ final class AnnotatedHandlers {
           "add @ClusterHandler(\"name\") to the class");
       return HandlerDefinition.named("unnamed").build();
     }
-    return new AnnotatedHandlers(handler, bean, problems).read();
+    Class<?> handler = type;
+    while (!isWritten(handler)) {
+      handler = Objects.requireNonNull(handler.getSuperclass());
+    }
+    return new AnnotatedHandlers(handler, bean, problems)
+        .read(annotated.getAnnotation(ClusterHandler.class).value());
   }
 
-  private HandlerDefinition read() {
-    HandlerDefinition.Builder builder =
-        HandlerDefinition.named(handler.getAnnotation(ClusterHandler.class).value());
-    Roles roles = new Roles(handler, problems);
+  /** Whether a class adds something that a container's subclass does not. */
+  private static boolean isWritten(Class<?> type) {
+    return type.isAnnotationPresent(ClusterHandler.class)
+        || (!type.isSynthetic()
+            && (Roles.areDeclaredBy(type)
+                || type.getGenericSuperclass() instanceof ParameterizedType
+                || Arrays.stream(type.getInterfaces()).anyMatch(Roles::areDeclaredBy)));
+  }
+
+  private HandlerDefinition read(String name) {
+    HandlerDefinition.Builder builder = HandlerDefinition.named(name);
+
     Method save = null;
     Method load = null;
     Method gap = null;
     TopicMethods topics = new TopicMethods(bean, problems);
-    for (Method method : methods()) {
-      Annotation role = roles.of(method);
-      if (role == null || !isCallable(method)) {
+    for (HandlerMethod found : new Roles(handler, problems).methods()) {
+      Method method = found.method();
+      Annotation role = found.role();
+      if (!isCallable(method)) {
         continue;
       }
       if (role instanceof SaveSnapshot) {
@@ -81,7 +95,7 @@ final class AnnotatedHandlers {
       } else if (role instanceof LoadSnapshot) {
         load = onlyOne(load, method, "@LoadSnapshot");
       } else if (role instanceof OnTopic topic) {
-        topics.addTopic(builder, method, topic);
+        topics.addTopic(builder, found, topic);
       } else if (role instanceof OnTopicGap) {
         if (gap != null) {
           problems.add(
@@ -93,32 +107,11 @@ final class AnnotatedHandlers {
         gap = method;
         topics.addGap(builder, method);
       } else {
-        operation(builder, method, role);
+        operation(builder, found);
       }
     }
     new SnapshotMethods(handler, bean, problems).addTo(builder, save, load);
     return builder.build();
-  }
-
-  /** Methods of the class and its super classes, in an order that does not depend on the JVM. */
-  private List<Method> methods() {
-    List<Method> methods = new ArrayList<>();
-    for (Class<?> type = handler;
-        type != null && type != Object.class;
-        type = type.getSuperclass()) {
-      Arrays.stream(type.getDeclaredMethods())
-          .filter(method -> !method.isSynthetic() && !method.isBridge())
-          .filter(method -> methods.stream().noneMatch(known -> overrides(known, method)))
-          .sorted(Comparator.comparing(Method::toString))
-          .forEach(methods::add);
-    }
-    return methods;
-  }
-
-  static boolean overrides(Method below, Method above) {
-    return below.getName().equals(above.getName())
-        && Arrays.equals(below.getParameterTypes(), above.getParameterTypes())
-        && !Modifier.isPrivate(above.getModifiers());
   }
 
   private boolean isCallable(Method method) {
@@ -145,9 +138,11 @@ final class AnnotatedHandlers {
     return found;
   }
 
-  private void operation(HandlerDefinition.Builder builder, Method method, Annotation role) {
+  private void operation(HandlerDefinition.Builder builder, HandlerMethod found) {
+    Method method = found.method();
+    Annotation role = found.role();
     if (role instanceof OnWrite write) {
-      add(builder, method, Kind.WRITE, write.value(), write.version(), WriteContext.class, false);
+      add(builder, found, Kind.WRITE, write.value(), write.version(), WriteContext.class, false);
     } else if (role instanceof OnRead read) {
       if (method.getReturnType() == void.class || method.getReturnType() == Void.class) {
         problems.add(
@@ -156,11 +151,18 @@ final class AnnotatedHandlers {
             "is a read and returns nothing",
             "return what was read, or make it an @OnWrite if it changes state");
       }
-      add(builder, method, Kind.READ, read.value(), read.version(), Void.class, read.concurrent());
+      add(
+          builder,
+          found,
+          Kind.READ,
+          read.value(),
+          read.version(),
+          OperationContext.class,
+          read.concurrent());
     } else if (role instanceof OnLeader leader) {
       add(
           builder,
-          method,
+          found,
           Kind.LEADER,
           leader.value(),
           leader.version(),
@@ -171,13 +173,14 @@ final class AnnotatedHandlers {
 
   private void add(
       HandlerDefinition.Builder builder,
-      Method method,
+      HandlerMethod found,
       Kind kind,
       String name,
       int version,
       Class<?> context,
       boolean concurrent) {
-    if (GenericTypes.isOpen(method)) {
+    Method method = found.method();
+    if (found.isOpen()) {
       problems.add(
           DefinitionCode.GENERIC,
           method,
@@ -185,15 +188,14 @@ final class AnnotatedHandlers {
           "write the class, such as List<Order>, instead of a type variable or raw type");
       return;
     }
-    MethodInvoker.of(bean, method, kind, context)
+    MethodInvoker.of(bean, found, kind, context)
         .ifPresentOrElse(
             invoker -> builder.operation(invoker.definition(name, version, concurrent)),
             () ->
                 problems.add(
                     DefinitionCode.PARAMETERS,
                     method,
-                    "takes more than one payload"
-                        + (context == Void.class ? "" : " and one " + context.getSimpleName()),
+                    "takes more than one payload and one " + context.getSimpleName(),
                     "put the values into one record and take that"));
   }
 }

@@ -4,6 +4,7 @@
  */
 package io.quorate.cluster.impl.handlers;
 
+import io.quorate.cluster.OperationContext;
 import io.quorate.cluster.impl.format.AbsentPayload;
 import io.quorate.cluster.impl.format.OperationKey;
 import io.quorate.cluster.impl.format.Utf8;
@@ -19,6 +20,7 @@ import org.jspecify.annotations.Nullable;
  * An operation that can be called.
  *
  * @param key its identity in the log
+ * @param operation the name that it was called by
  * @param definition what the application said of it
  * @param payloadCodec decodes its payload
  * @param replyCodec encodes its reply
@@ -27,11 +29,28 @@ import org.jspecify.annotations.Nullable;
  */
 public record BoundOperation(
     OperationKey key,
+    String operation,
     OperationDefinition definition,
     PayloadCodec payloadCodec,
     PayloadCodec replyCodec,
     CallScope scope,
-    FailureLog failures) {
+    FailureLog failures)
+    implements OperationContext {
+
+  /** Whether it takes every name that nothing declares. */
+  public boolean takesAnyName() {
+    return key.operation().equals(OperationContext.ANY);
+  }
+
+  /** The same, called by a name. */
+  public BoundOperation calledAs(String name) {
+    return new BoundOperation(key, name, definition, payloadCodec, replyCodec, scope, failures);
+  }
+
+  /** What a read's body gets beside the payload: a function of a declared name takes no context. */
+  public @Nullable OperationContext readContext() {
+    return takesAnyName() || definition.invoker() instanceof OfMethod ? this : null;
+  }
 
   /**
    * The bytes of a payload; {@code byte[]} and {@code String} are taken as encoded already. Null
@@ -158,8 +177,7 @@ public record BoundOperation(
    * @throws IllegalArgumentException when it is of another type, naming both
    */
   public @Nullable Object decodeReply(byte[] reply, Type wanted) {
-    return new ReplyDecoder(key.operation(), definition.replyType(), replyCodec)
-        .decode(reply, wanted);
+    return new ReplyDecoder(operation, definition.replyType(), replyCodec).decode(reply, wanted);
   }
 
   /** Calls the body; what it throws is its answer. */

@@ -5,6 +5,7 @@
 package io.quorate.cluster.impl.handlers;
 
 import io.quorate.cluster.DefinitionProblem;
+import io.quorate.cluster.OperationContext;
 import io.quorate.cluster.TopicPattern;
 import io.quorate.cluster.spi.HandlerDefinition;
 import io.quorate.cluster.spi.OperationDefinition;
@@ -22,10 +23,10 @@ import java.util.regex.Pattern;
 
 /** Checks definitions together: names, versions, and what belongs together. */
 public final class DefinitionCheck {
-  private static final Pattern NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]{0,127}");
+  static final Pattern NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]{0,127}");
   private static final int FIRST_APPLICATION_CODEC = 32;
 
-  private record Placed(String handler, OperationDefinition operation) {}
+  private record Placed(HandlerDefinition handler, OperationDefinition operation) {}
 
   private final Problems problems;
   private final Set<String> handlers = new HashSet<>();
@@ -70,7 +71,7 @@ public final class DefinitionCheck {
           "has @OnWrite operations whose state is never saved",
           "add a @SaveSnapshot and a @LoadSnapshot method");
     }
-    handler.operations().forEach(operation -> operation(handler.name(), operation, where));
+    handler.operations().forEach(operation -> operation(handler, operation, where));
     handler.topics().forEach(topic -> topic(handler, topic, where));
   }
 
@@ -104,9 +105,10 @@ public final class DefinitionCheck {
     }
   }
 
-  private void operation(String handler, OperationDefinition operation, String where) {
+  private void operation(HandlerDefinition handler, OperationDefinition operation, String where) {
     String name = operation.name();
-    if (!NAME.matcher(name).matches()) {
+    boolean any = name.equals(OperationContext.ANY);
+    if (!any && !NAME.matcher(name).matches()) {
       problems.add(
           DefinitionCode.OPERATION_NAME,
           operation.invoker(),
@@ -124,11 +126,15 @@ public final class DefinitionCheck {
           "begin with version 1");
       return;
     }
-    List<Placed> same = byName.computeIfAbsent(name, any -> new ArrayList<>());
+    // Reads and writes of any name are told apart by how they are called.
+    String slot = any && operation.kind() == Kind.READ ? name + " read" : name;
+    List<Placed> same = byName.computeIfAbsent(slot, key -> new ArrayList<>());
     same.stream()
         .filter(
             other ->
-                !other.handler().equals(handler) || other.operation().kind() != operation.kind())
+                other.operation().kind() != operation.kind()
+                    || (!other.handler().equals(handler)
+                        && (any || !shareOperation(other.handler(), handler, name))))
         .findFirst()
         .ifPresentOrElse(
             other ->
@@ -139,12 +145,26 @@ public final class DefinitionCheck {
                     "operation \""
                         + name
                         + "\" is also defined by handler \""
-                        + other.handler()
+                        + other.handler().name()
                         + "\" as a "
                         + other.operation().kind(),
                     "give each operation a name of its own"),
-            () -> version(same, operation, where));
+            () ->
+                version(
+                    same.stream().filter(other -> other.handler().equals(handler)).toList(),
+                    operation,
+                    where));
     same.add(new Placed(handler, operation));
+  }
+
+  /** Whether two handlers inherit a version of an operation from one interface or superclass. */
+  private boolean shareOperation(HandlerDefinition one, HandlerDefinition other, String name) {
+    return one.operations().stream()
+        .filter(each -> each.name().equals(name))
+        .anyMatch(
+            a ->
+                other.operations().stream()
+                    .anyMatch(b -> MethodInvoker.shareDeclaration(a.invoker(), b.invoker())));
   }
 
   private void version(List<Placed> same, OperationDefinition operation, String where) {

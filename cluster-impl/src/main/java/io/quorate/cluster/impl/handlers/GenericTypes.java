@@ -7,10 +7,10 @@ package io.quorate.cluster.impl.handlers;
 import io.quorate.cluster.ReadResult;
 import java.lang.invoke.MethodType;
 import java.lang.reflect.GenericArrayType;
-import java.lang.reflect.Method;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
 import java.lang.reflect.TypeVariable;
+import java.lang.reflect.WildcardType;
 import java.util.Arrays;
 import java.util.concurrent.CompletionStage;
 
@@ -18,23 +18,19 @@ import java.util.concurrent.CompletionStage;
 final class GenericTypes {
   private GenericTypes() {}
 
-  /** Whether a parameter or the return type is only known at the call. */
-  static boolean isOpen(Method method) {
-    return method.getTypeParameters().length > 0
-        || Arrays.stream(method.getGenericParameterTypes()).anyMatch(GenericTypes::isOpen)
-        || isOpen(method.getGenericReturnType())
-        || isRawWrapper(method.getGenericReturnType());
-  }
-
+  /** Whether a type has a variable in it. */
   static boolean isOpen(Type type) {
     if (type instanceof ParameterizedType parameterized) {
       return Arrays.stream(parameterized.getActualTypeArguments()).anyMatch(GenericTypes::isOpen);
+    }
+    if (type instanceof WildcardType wildcard) {
+      return Arrays.stream(wildcard.getUpperBounds()).anyMatch(GenericTypes::isOpen);
     }
     return type instanceof TypeVariable
         || (type instanceof GenericArrayType array && isOpen(array.getGenericComponentType()));
   }
 
-  private static boolean isRawWrapper(Type type) {
+  static boolean isRawWrapper(Type type) {
     return type instanceof Class<?> raw && isWrapper(raw);
   }
 

@@ -26,7 +26,6 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** All handlers of a node and their operations. Immutable once made. */
@@ -36,7 +35,7 @@ public final class HandlerRegistry implements AutoCloseable {
 
   private final Map<String, HandlerDefinition> handlers = new LinkedHashMap<>();
   private final Map<OperationKey, BoundOperation> byKey = new HashMap<>();
-  private final Map<String, List<BoundOperation>> byName = new HashMap<>();
+  private final OperationNames names = new OperationNames();
   private final SortedMap<String, OperationShape> shapes = new TreeMap<>();
   private final List<BoundTopic> topics = new ArrayList<>();
   private final Codecs codecs;
@@ -98,14 +97,16 @@ public final class HandlerRegistry implements AutoCloseable {
       BoundOperation bound =
           new BoundOperation(
               key,
+              operation.name(),
               operation,
               payload,
               codecs.of(operation.replyType()),
               scope,
               new FailureLog(label(key), System::nanoTime));
-      List<BoundOperation> same = byName.computeIfAbsent(operation.name(), n -> new ArrayList<>());
-      same.add(bound);
-      same.sort((a, b) -> Integer.compare(b.key().version(), a.key().version()));
+      names.add(bound);
+      if (bound.takesAnyName() && operation.kind() == Kind.READ) {
+        continue; // The write of any name may have the same key.
+      }
       byKey.put(key, bound);
       byKey.put(key.withNull(), bound);
       if (operation.kind() == Kind.WRITE) {
@@ -147,9 +148,9 @@ public final class HandlerRegistry implements AutoCloseable {
     return byKey.get(key);
   }
 
-  /** The newest version of a named operation that passes a test. */
-  public Optional<BoundOperation> newest(String name, Predicate<BoundOperation> test) {
-    return byName.getOrDefault(name, List.of()).stream().filter(test).findFirst();
+  /** The operations by the names that callers give. */
+  public OperationNames names() {
+    return names;
   }
 
   /** The replicated operations, each as {@code handler/operation@version}. */

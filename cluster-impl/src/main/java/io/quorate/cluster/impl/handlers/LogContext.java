@@ -28,6 +28,7 @@ public final class LogContext implements WriteContext {
   private static final long VERSION_4 = 0x4000L;
   private static final long VARIANT = 0x8000_0000_0000_0000L;
 
+  private final String operation;
   private final long index;
   private final long term;
   private final long logTimeMillis;
@@ -48,6 +49,7 @@ public final class LogContext implements WriteContext {
    * @param hasRoomFor whether there may be these topics too
    */
   public LogContext(
+      String operation,
       long index,
       long term,
       long logTimeMillis,
@@ -56,6 +58,7 @@ public final class LogContext implements WriteContext {
       @Nullable String caller,
       Payloads payloads,
       Predicate<Set<String>> hasRoomFor) {
+    this.operation = operation;
     this.index = index;
     this.term = term;
     this.logTimeMillis = logTimeMillis;
@@ -116,6 +119,11 @@ public final class LogContext implements WriteContext {
               + "\" would be one more");
     }
     publications.add(publication);
+  }
+
+  @Override
+  public String operation() {
+    return operation;
   }
 
   @Override

@@ -4,6 +4,7 @@
  */
 package io.quorate.cluster.impl.handlers;
 
+import io.quorate.cluster.OperationContext;
 import io.quorate.cluster.ReadResult;
 import io.quorate.cluster.spi.OperationDefinition;
 import io.quorate.cluster.spi.OperationDefinition.Kind;
@@ -22,6 +23,7 @@ final class MethodInvoker implements OperationInvoker<Object>, OfMethod {
   private static final int ABSENT = -1;
 
   private final @Nullable Object bean;
+  private final HandlerMethod source;
   private final Method method;
   private final Kind kind;
   private final boolean wrapped;
@@ -29,28 +31,29 @@ final class MethodInvoker implements OperationInvoker<Object>, OfMethod {
   private final int contextAt;
 
   private MethodInvoker(
-      @Nullable Object bean, Method method, Kind kind, int payloadAt, int contextAt) {
+      @Nullable Object bean, HandlerMethod source, Kind kind, int payloadAt, int contextAt) {
     this.bean = bean;
-    this.method = method;
+    this.source = source;
+    this.method = source.method();
     this.kind = kind;
     this.wrapped =
         kind != Kind.LEADER
-            && !GenericTypes.unwrapped(method.getGenericReturnType())
-                .equals(method.getGenericReturnType());
+            && !GenericTypes.unwrapped(source.returnType()).equals(source.returnType());
     this.payloadAt = payloadAt;
     this.contextAt = contextAt;
   }
 
   /** An invoker, unless the parameters are more than one payload and one context. */
   static Optional<MethodInvoker> of(
-      @Nullable Object bean, Method method, Kind kind, Class<?> context) {
+      @Nullable Object bean, HandlerMethod method, Kind kind, Class<?> context) {
     int payload = ABSENT;
     int contexts = ABSENT;
-    Class<?>[] types = method.getParameterTypes();
+    Class<?>[] types = method.method().getParameterTypes();
     for (int i = 0; i < types.length; i++) {
-      if (types[i] == context && contexts == ABSENT) {
+      boolean isContext = types[i] == context || types[i] == OperationContext.class;
+      if (isContext && contexts == ABSENT) {
         contexts = i;
-      } else if (payload == ABSENT && types[i] != context) {
+      } else if (payload == ABSENT && !isContext) {
         payload = i;
       } else {
         return Optional.empty();
@@ -60,10 +63,17 @@ final class MethodInvoker implements OperationInvoker<Object>, OfMethod {
   }
 
   OperationDefinition definition(String name, int version, boolean concurrent) {
-    Type payload = payloadAt == ABSENT ? void.class : method.getGenericParameterTypes()[payloadAt];
-    Type reply = GenericTypes.unwrapped(method.getGenericReturnType());
+    Type payload = payloadAt == ABSENT ? void.class : source.parameterType(payloadAt);
+    Type reply = GenericTypes.unwrapped(source.returnType());
     return new OperationDefinition(
         kind, name, version, payload, reply == Void.class ? void.class : reply, concurrent, this);
+  }
+
+  /** Whether two invokers implement one method of an interface or superclass. */
+  static boolean shareDeclaration(Object one, Object other) {
+    return one instanceof MethodInvoker a
+        && other instanceof MethodInvoker b
+        && a.source.declaration().equals(b.source.declaration());
   }
 
   @Override

@@ -4,6 +4,7 @@
  */
 package io.quorate.cluster.impl.handlers;
 
+import io.leangen.geantyref.GenericTypeReflector;
 import io.quorate.cluster.LoadSnapshot;
 import io.quorate.cluster.OnLeader;
 import io.quorate.cluster.OnRead;
@@ -13,11 +14,14 @@ import io.quorate.cluster.OnWrite;
 import io.quorate.cluster.SaveSnapshot;
 import java.lang.annotation.Annotation;
 import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,9 +35,11 @@ final class Roles {
       List.of(SaveSnapshot.class, LoadSnapshot.class);
 
   private final Set<Class<?>> interfaces = new LinkedHashSet<>();
+  private final Class<?> handler;
   private final Problems problems;
 
   Roles(Class<?> handler, Problems problems) {
+    this.handler = handler;
     this.problems = problems;
     for (Class<?> type = handler; type != null; type = type.getSuperclass()) {
       collect(type);
@@ -48,11 +54,64 @@ final class Roles {
     }
   }
 
-  /** The one role of a method, or null: then it has none, or what is wrong has been said. */
-  @Nullable Annotation of(Method method) {
+  /** Whether an interface, or a class itself, gives one of its methods a role. */
+  static boolean areDeclaredBy(Class<?> type) {
+    return Arrays.stream(type.isInterface() ? type.getMethods() : type.getDeclaredMethods())
+        .anyMatch(method -> !on(method, OPERATIONS).isEmpty() || !on(method, SNAPSHOTS).isEmpty());
+  }
+
+  /**
+   * The methods of the class and its superclasses that have a role, in an order that does not
+   * depend on the JVM. A method that is overridden without an annotation keeps its role.
+   */
+  List<HandlerMethod> methods() {
+    List<HandlerMethod> found = new ArrayList<>();
+    for (Class<?> type = handler;
+        type != null && type != Object.class;
+        type = type.getSuperclass()) {
+      found.addAll(
+          Arrays.stream(type.getDeclaredMethods())
+              .filter(method -> !method.isSynthetic())
+              .filter(
+                  method -> found.stream().noneMatch(known -> overrides(known.method(), method)))
+              .sorted(Comparator.comparing(Method::toString))
+              .flatMap(method -> Stream.ofNullable(of(method)))
+              .filter(above -> found.stream().noneMatch(below -> hasMoved(above, below)))
+              .toList());
+    }
+    return found;
+  }
+
+  /** Whether a subclass overrides a method and gives its role to another one. */
+  private boolean hasMoved(HandlerMethod above, HandlerMethod below) {
+    Class<? extends Annotation> type = above.role().annotationType();
+    boolean sameRole =
+        SNAPSHOTS.contains(type)
+            ? type.isInstance(below.role())
+            : above.role().equals(below.role());
+    return sameRole
+        && Arrays.stream(below.method().getDeclaringClass().getDeclaredMethods())
+            .anyMatch(method -> overrides(method, above.method()));
+  }
+
+  private boolean overrides(Method below, Method above) {
+    return below.getName().equals(above.getName())
+        && !Modifier.isPrivate(above.getModifiers())
+        && (Arrays.equals(below.getParameterTypes(), above.getParameterTypes())
+            || parameters(below).equals(parameters(above)));
+  }
+
+  private List<?> parameters(Method method) {
+    return Arrays.stream(GenericTypeReflector.getParameterTypes(method, handler))
+        .map(GenericTypeReflector::erase)
+        .toList();
+  }
+
+  /** A method with its one role, or null: then it has none, or what is wrong has been said. */
+  private @Nullable HandlerMethod of(Method method) {
     List<Annotation> own = on(method, OPERATIONS);
     own.addAll(on(method, SNAPSHOTS));
-    List<Annotation> inherited = inherited(method);
+    List<Method> declarations = declarations(method);
     if (own.size() > 1) {
       problems.add(
           DefinitionCode.SEVERAL_ROLES,
@@ -61,7 +120,8 @@ final class Roles {
           "keep one and write a method for each other");
       return null;
     }
-    List<Annotation> distinct = inherited.stream().distinct().toList();
+    List<Annotation> distinct =
+        declarations.stream().flatMap(above -> on(above, OPERATIONS).stream()).distinct().toList();
     if (distinct.size() > 1 || (!own.isEmpty() && !distinct.isEmpty() && !distinct.equals(own))) {
       problems.add(
           DefinitionCode.CONTRADICTION,
@@ -70,20 +130,17 @@ final class Roles {
           "write the annotation on the interface's method only");
       return null;
     }
-    if (!own.isEmpty()) {
-      return own.get(0);
+    if (!distinct.isEmpty()) {
+      return new HandlerMethod(handler, method, distinct.get(0), declarations.get(0));
     }
-    return distinct.isEmpty() ? null : distinct.get(0);
+    return own.isEmpty() ? null : new HandlerMethod(handler, method, own.get(0), method);
   }
 
-  private List<Annotation> inherited(Method method) {
-    List<Annotation> found = new ArrayList<>();
-    for (Class<?> type : interfaces) {
-      Arrays.stream(type.getDeclaredMethods())
-          .filter(above -> AnnotatedHandlers.overrides(method, above))
-          .forEach(above -> found.addAll(on(above, OPERATIONS)));
-    }
-    return found;
+  private List<Method> declarations(Method method) {
+    return interfaces.stream()
+        .flatMap(type -> Arrays.stream(type.getDeclaredMethods()))
+        .filter(above -> !on(above, OPERATIONS).isEmpty() && overrides(method, above))
+        .toList();
   }
 
   private static List<Annotation> on(Method method, List<Class<? extends Annotation>> types) {

@@ -28,8 +28,9 @@ final class TopicMethods {
     this.problems = problems;
   }
 
-  void addTopic(HandlerDefinition.Builder builder, Method method, OnTopic topic) {
-    if (Arrays.stream(method.getGenericParameterTypes()).anyMatch(GenericTypes::isOpen)) {
+  void addTopic(HandlerDefinition.Builder builder, HandlerMethod found, OnTopic topic) {
+    Method method = found.method();
+    if (found.hasOpenParameter()) {
       problems.add(
           DefinitionCode.GENERIC,
           method,
@@ -54,7 +55,7 @@ final class TopicMethods {
         return;
       }
     }
-    Type type = payload == ABSENT ? void.class : method.getGenericParameterTypes()[payload];
+    Type type = payload == ABSENT ? void.class : found.parameterType(payload);
     builder.onTopic(
         new TopicDefinition(
             topic.value(),

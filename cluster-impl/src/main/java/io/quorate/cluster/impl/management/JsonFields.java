@@ -6,6 +6,7 @@ package io.quorate.cluster.impl.management;
 
 import java.math.BigDecimal;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.Base64;
 import java.util.Map;
 import java.util.Optional;
@@ -69,7 +70,17 @@ public final class JsonFields {
     return name(field);
   }
 
-  /** The text, if it is an id of a node or an operation. */
+  String operation(String field) {
+    return checkedOperation(field, text(field));
+  }
+
+  /** The text, if it is {@code operation} or {@code handler/operation}. */
+  public static String checkedOperation(String field, String text) {
+    boolean named = Arrays.stream(text.split("/", 2)).allMatch(NAME.asMatchPredicate());
+    return named ? text : checkedName(field, text);
+  }
+
+  /** The text, if it is a name such as a node's id. */
   public static String checkedName(String field, String text) {
     if (!NAME.matcher(text).matches()) {
       throw wrong(

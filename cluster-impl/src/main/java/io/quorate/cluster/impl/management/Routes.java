@@ -150,7 +150,8 @@ public final class Routes {
 
   private Reply appWrite(Request request) {
     JsonFields fields = fields(request);
-    byte[] reply = service.appWrite(fields.name("op"), fields.base64("data"), fields.timeout());
+    byte[] reply =
+        service.appWrite(fields.operation("op"), fields.base64("data"), fields.timeout());
     return ok(reply(reply));
   }
 
@@ -158,7 +159,7 @@ public final class Routes {
     JsonFields fields = fields(request);
     ReadResult<byte[]> result =
         service.appRead(
-            fields.name("op"), fields.base64("data"), consistency(fields), fields.timeout());
+            fields.operation("op"), fields.base64("data"), consistency(fields), fields.timeout());
     Map<String, Object> body = reply(result.value());
     body.put("index", result.appliedIndex());
     return ok(body);

@@ -9,6 +9,7 @@ import io.quorate.cluster.impl.consensus.LogPosition;
 import io.quorate.cluster.impl.consensus.UnfitNodeException;
 import io.quorate.cluster.impl.format.CorruptFrameException;
 import io.quorate.cluster.impl.format.LogFrameReader;
+import io.quorate.cluster.impl.format.NamedPayload;
 import io.quorate.cluster.impl.format.OperationKey;
 import io.quorate.cluster.impl.format.Outcome;
 import io.quorate.cluster.impl.format.OutcomeDigest;
@@ -162,9 +163,13 @@ final class FrameApplier {
     if (!called.contains(operation.key())) {
       called = Stream.concat(called.stream(), Stream.of(operation.key())).toList();
     }
+    NamedPayload command =
+        operation.takesAnyName()
+            ? NamedPayload.decode(frame.payload())
+            : new NamedPayload(key.operation(), frame.payload());
     Object payload =
         operation.decodePayload(
-            key.isNull() ? null : tables.shapes().common(key, frame.payload()),
+            key.isNull() ? null : tables.shapes().common(key, command.payload()),
             tables.featureLevel() >= Tables.FIXED_ORDER_LEVEL);
     if (operation.isMissing(payload) || operation.isMisfit(payload)) {
       // Nodes refuse such a call now; older ones put it into the log, where it halted them all.
@@ -175,6 +180,7 @@ final class FrameApplier {
     }
     LogContext context =
         new LogContext(
+            command.name(),
             position.index(),
             position.term(),
             tables.logTime(),

@@ -8,9 +8,12 @@ import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 import org.junit.jupiter.api.Test;
 
 class LogFrameGoldenTest {
@@ -87,5 +90,14 @@ class LogFrameGoldenTest {
       bytes[i] = (byte) i;
     }
     return bytes;
+  }
+
+  @Test
+  void commandOfAnyName_encodesAsEver() throws IOException {
+    byte[] golden = {3, 'p', 'u', 't', 7};
+    assertArrayEquals(golden, new NamedPayload("put", new byte[] {7}).encode());
+    assertEquals("put", NamedPayload.decode(golden).name());
+    assertArrayEquals(new byte[] {7}, NamedPayload.decode(golden).payload());
+    assertThrows(IOException.class, () -> NamedPayload.decode(Arrays.copyOf(golden, 3)));
   }
 }

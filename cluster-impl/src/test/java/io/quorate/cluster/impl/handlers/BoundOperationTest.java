@@ -48,7 +48,7 @@ class BoundOperationTest {
   }
 
   private static BoundOperation operation(String name) {
-    return HANDLERS.newest(name, any -> true).orElseThrow();
+    return HANDLERS.names().versions(name, false).getFirst();
   }
 
   private static byte[] utf8(String text) {

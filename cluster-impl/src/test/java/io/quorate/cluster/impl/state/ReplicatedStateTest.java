@@ -282,7 +282,7 @@ class ReplicatedStateTest {
   }
 
   private BoundOperation operation(String name) {
-    return replica.handlers.newest(name, any -> true).orElseThrow();
+    return replica.handlers.names().versions(name, false).getFirst();
   }
 
   /** Takes a number, and cannot do without. */

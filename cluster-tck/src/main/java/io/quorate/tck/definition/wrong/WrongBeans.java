@@ -5,10 +5,12 @@
 package io.quorate.tck.definition.wrong;
 
 import io.quorate.cluster.ClusterHandler;
+import io.quorate.cluster.OnTopic;
 import io.quorate.cluster.OnWrite;
 import jakarta.annotation.Priority;
 import jakarta.decorator.Decorator;
 import jakarta.decorator.Delegate;
+import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.context.Dependent;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.enterprise.inject.Any;
@@ -105,5 +107,19 @@ public final class WrongBeans {
   @Dependent
   public static class Direct {
     @Inject Injected handler;
+  }
+
+  /** The container cannot call its constructor. */
+  @ClusterHandler("unmade")
+  public static class Unmade {
+    /** Without {@code @Inject}. */
+    public Unmade(String argument) {}
+  }
+
+  /** Waits for messages and is no handler. */
+  @ApplicationScoped
+  public static class Unannotated {
+    @OnTopic("never")
+    void take(String message) {}
   }
 }

@@ -11,6 +11,7 @@ import io.quorate.cluster.OnLeader;
 import io.quorate.cluster.OnRead;
 import io.quorate.cluster.OnWrite;
 import io.quorate.cluster.ReadResult;
+import jakarta.annotation.security.RolesAllowed;
 
 /** Contracts. */
 public final class WrongContracts {
@@ -115,10 +116,11 @@ public final class WrongContracts {
   }
 
   /** Its handler. */
+  @SuppressWarnings("rawtypes") // the mistake
   @ClusterHandler("generic-contract")
-  public static class GenericHandler extends Unsaved implements Generic<String> {
+  public static class GenericHandler extends Unsaved implements Generic {
     @Override
-    public String put(String value) {
+    public Object put(Object value) {
       return value;
     }
   }
@@ -135,4 +137,21 @@ public final class WrongContracts {
   /** Its handler, without that method. */
   @ClusterHandler("absent")
   public static class AbsentHandler extends Unsaved implements Absent {}
+
+  /** Trusts an annotation that is no interceptor binding. */
+  public interface Restricted {
+    /** An operation. */
+    @RolesAllowed("manager")
+    @OnRead("secret")
+    String secret();
+  }
+
+  /** Its handler. */
+  @ClusterHandler("restricted")
+  public static class RestrictedHandler implements Restricted {
+    @Override
+    public String secret() {
+      return "";
+    }
+  }
 }

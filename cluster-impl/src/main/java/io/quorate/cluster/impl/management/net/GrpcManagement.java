@@ -129,7 +129,7 @@ final class GrpcManagement extends ManagementGrpc.ManagementImplBase {
         () -> {
           byte[] reply =
               service.appWrite(
-                  JsonFields.checkedName("operation", request.getOperation()),
+                  JsonFields.checkedOperation("operation", request.getOperation()),
                   request.hasPayload() ? request.getPayload().toByteArray() : null,
                   CallDeadline.remaining());
           WriteResponse.Builder response = WriteResponse.newBuilder();
@@ -145,7 +145,7 @@ final class GrpcManagement extends ManagementGrpc.ManagementImplBase {
         () -> {
           ReadResult<byte[]> result =
               service.appRead(
-                  JsonFields.checkedName("operation", request.getOperation()),
+                  JsonFields.checkedOperation("operation", request.getOperation()),
                   request.hasPayload() ? request.getPayload().toByteArray() : null,
                   consistency(request.getConsistency()),
                   CallDeadline.remaining());

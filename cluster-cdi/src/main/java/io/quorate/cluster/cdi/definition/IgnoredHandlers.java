@@ -1,0 +1,158 @@
+/*
+ * Copyright 2026 The Quorate Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.quorate.cluster.cdi.definition;
+
+import io.quorate.cluster.ClusterHandler;
+import io.quorate.cluster.DefinitionException;
+import io.quorate.cluster.OnTopic;
+import io.quorate.cluster.spi.LogCode;
+import jakarta.enterprise.inject.spi.AnnotatedType;
+import jakarta.enterprise.inject.spi.Bean;
+import jakarta.enterprise.inject.spi.Decorator;
+import jakarta.enterprise.inject.spi.ProcessProducer;
+import jakarta.enterprise.inject.spi.Producer;
+import jakarta.inject.Inject;
+import java.lang.reflect.Member;
+import java.lang.reflect.Modifier;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Finds what is written as a handler and would never be given to the node. */
+public final class IgnoredHandlers {
+  private static final Logger LOG = LoggerFactory.getLogger(IgnoredHandlers.class);
+  private static final Comparator<Class<?>> BY_NAME = Comparator.comparing(Class::getName);
+
+  private final Set<Class<?>> unmanageable = new TreeSet<>(BY_NAME);
+  private final Set<Class<?>> unannotated = new TreeSet<>(BY_NAME);
+  private final Set<Class<?>> implementors = new TreeSet<>(BY_NAME);
+
+  /** Notes a handler's class of which the container cannot make an instance. */
+  public void handlerClass(AnnotatedType<?> type) {
+    Class<?> written = type.getJavaClass();
+    boolean inner = written.isMemberClass() && !Modifier.isStatic(written.getModifiers());
+    boolean constructible =
+        type.getConstructors().stream()
+            .anyMatch(
+                each -> each.getParameters().isEmpty() || each.isAnnotationPresent(Inject.class));
+    if (!Modifier.isAbstract(written.getModifiers()) && (inner || !constructible)) {
+      unmanageable.add(written);
+    }
+  }
+
+  /** Notes a bean that is no handler, if it has methods or contracts of one. */
+  public void otherBean(Bean<?> bean, Class<?> type) {
+    if (bean.isAlternative() || bean instanceof Decorator) {
+      return;
+    }
+    if (hasHandlerMethods(type)) {
+      unannotated.add(type);
+    } else if (!contracts(type).isEmpty()) {
+      implementors.add(type);
+    }
+  }
+
+  private static boolean hasHandlerMethods(Class<?> type) {
+    try {
+      return !type.isInterface()
+          && OperationAnnotations.methods(type).stream()
+              .anyMatch(
+                  method ->
+                      OperationAnnotations.on(method).isPresent()
+                          || method.isAnnotationPresent(OnTopic.class));
+    } catch (LinkageError e) {
+      return false; // Every bean is asked, also those whose methods name a library that is absent.
+    }
+  }
+
+  /** Those that a type is or implements. */
+  private static List<Class<?>> contracts(Class<?> type) {
+    try {
+      return OperationAnnotations.isContract(type)
+          ? List.of(type)
+          : OperationAnnotations.contracts(type);
+    } catch (LinkageError e) {
+      return List.of();
+    }
+  }
+
+  /** Lets a producer of a contract fail if its product is a handler, which only then is known. */
+  public static <X> void guard(ProcessProducer<?, X> event) {
+    if (HandlerBeans.isHandler(event.getAnnotatedMember())
+        || contracts(HandlerBeans.classOf(event.getAnnotatedMember())).isEmpty()) {
+      return;
+    }
+    Producer<X> producer = event.getProducer();
+    Member member = event.getAnnotatedMember().getJavaMember();
+    event
+        .configureProducer()
+        .<X>produceWith(
+            context -> {
+              X product = producer.produce(context);
+              if (product != null && product.getClass().isAnnotationPresent(ClusterHandler.class)) {
+                BeanProblems problems = new BeanProblems();
+                problems.add(
+                    BeanCode.NOT_A_BEAN,
+                    member.getDeclaringClass(),
+                    member.getName(),
+                    "produces a handler as another type, so that calls would change this replica"
+                        + " only",
+                    "declare " + product.getClass().getName() + " as the producer's type");
+                throw new DefinitionException(problems.list());
+              }
+              return product;
+            });
+  }
+
+  /** Reports those that no handler of the node is an instance of, or has the name of. */
+  public void report(List<HandlerBean> handlers, BeanProblems problems) {
+    Predicate<Class<?>> unused =
+        type ->
+            handlers.stream()
+                .noneMatch(
+                    handler ->
+                        type.isAssignableFrom(handler.javaClass())
+                            || HandlerBeans.annotation(type)
+                                .filter(each -> each.value().equals(handler.name()))
+                                .isPresent());
+    unmanageable.stream()
+        .filter(unused)
+        .forEach(
+            type ->
+                problems.add(
+                    BeanCode.NOT_A_BEAN,
+                    type,
+                    "is a handler that the container cannot make, and no producer has it as its"
+                        + " type",
+                    "make it a top-level or static class with an @Inject constructor, write a"
+                        + " @Produces method that returns "
+                        + type.getSimpleName()
+                        + ", or mark it @Vetoed if it is not for this node"));
+    unannotated.stream()
+        .filter(unused)
+        .forEach(
+            type ->
+                problems.add(
+                    BeanCode.NOT_A_BEAN,
+                    type,
+                    "has methods of a handler and no @ClusterHandler, so that the node would never"
+                        + " call them",
+                    "add @ClusterHandler(\"name\") to the class"));
+    // It may be a client or a fake on purpose.
+    implementors.stream()
+        .filter(type -> contracts(type).stream().allMatch(unused))
+        .forEach(
+            type ->
+                LOG.warn(
+                    "{} the bean of type {} has a contract and no @ClusterHandler: its calls are"
+                        + " not replicated",
+                    LogCode.NO_HANDLERS,
+                    type.getName()));
+  }
+}

@@ -1,0 +1,81 @@
+/*
+ * Copyright 2026 The Quorate Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.quorate.cluster.cdi.definition;
+
+import io.quorate.cluster.spi.LogCode;
+import jakarta.annotation.security.DenyAll;
+import jakarta.annotation.security.RolesAllowed;
+import jakarta.enterprise.inject.spi.BeanManager;
+import java.lang.annotation.Annotation;
+import java.lang.reflect.AnnotatedElement;
+import java.lang.reflect.Method;
+import java.util.Arrays;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Finds {@code @RolesAllowed} and {@code @DenyAll} on handlers and contracts. Runtimes enforce them
+ * on REST resources and enterprise beans, and few on other beans.
+ */
+final class SecurityAnnotations {
+  private static final Logger LOG = LoggerFactory.getLogger(SecurityAnnotations.class);
+  private static final Pattern SPECIFICATION =
+      Pattern.compile("(jakarta|org.eclipse.microprofile)[.].*");
+
+  private final BeanManager manager;
+  private final BeanProblems problems;
+
+  SecurityAnnotations(BeanManager manager, BeanProblems problems) {
+    this.manager = manager;
+    this.problems = problems;
+  }
+
+  void check(Class<?> handler) {
+    OperationAnnotations.methods(handler).stream()
+        .filter(method -> OperationAnnotations.of(method, handler).isPresent())
+        .forEach(method -> check(handler, method));
+    for (Class<?> contract : OperationAnnotations.contracts(handler)) {
+      Arrays.stream(contract.getMethods()).forEach(method -> check(contract, method));
+    }
+  }
+
+  private void check(Class<?> type, Method method) {
+    List<Class<? extends Annotation>> found =
+        OperationAnnotations.declarations(method, type)
+            .filter(each -> each.getDeclaringClass().isInterface() == type.isInterface())
+            .<AnnotatedElement>flatMap(each -> Stream.of(each, each.getDeclaringClass(), type))
+            .flatMap(each -> Arrays.stream(each.getAnnotations()))
+            .<Class<? extends Annotation>>map(Annotation::annotationType)
+            .toList();
+    for (Class<? extends Annotation> security : List.of(RolesAllowed.class, DenyAll.class)) {
+      if (!found.contains(security) || manager.isInterceptorBinding(security)) {
+        continue;
+      }
+      if (found.stream().anyMatch(this::isOwnBinding)) {
+        LOG.warn(
+            "{} the runtime does not enforce @{} on {}: an interceptor of the application has to",
+            LogCode.ANNOTATION_IGNORED,
+            security.getSimpleName(),
+            method);
+      } else {
+        problems.add(
+            BeanCode.NOT_ENFORCED,
+            method,
+            "has @"
+                + security.getSimpleName()
+                + ", which nothing enforces on a contract or handler",
+            "put it on the REST resource or enterprise bean that calls, or check roles in an"
+                + " interceptor whose binding is on the contract");
+      }
+    }
+  }
+
+  private boolean isOwnBinding(Class<? extends Annotation> type) {
+    return manager.isInterceptorBinding(type) && !SPECIFICATION.matcher(type.getName()).matches();
+  }
+}

@@ -1,0 +1,38 @@
+/*
+ * Copyright 2026 The Quorate Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.quorate.cluster.impl.format;
+
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+
+/**
+ * What a command of the operation that takes any name carries: one byte with the length of the
+ * name, the name in ASCII, and the payload.
+ */
+@SuppressWarnings("ArrayRecordComponent") // handed on, never compared
+public record NamedPayload(String name, byte[] payload) {
+
+  /** The command's bytes. */
+  public byte[] encode() {
+    return ByteBuffer.allocate(1 + name.length() + payload.length)
+        .put((byte) name.length())
+        .put(name.getBytes(StandardCharsets.US_ASCII))
+        .put(payload)
+        .array();
+  }
+
+  /** Reads a command's bytes. */
+  public static NamedPayload decode(byte[] bytes) throws IOException {
+    int length = bytes.length == 0 ? 0 : Byte.toUnsignedInt(bytes[0]);
+    if (length == 0 || length >= bytes.length) {
+      throw new IOException("a command of " + bytes.length + " bytes names no operation");
+    }
+    return new NamedPayload(
+        new String(bytes, 1, length, StandardCharsets.US_ASCII),
+        Arrays.copyOfRange(bytes, 1 + length, bytes.length));
+  }
+}

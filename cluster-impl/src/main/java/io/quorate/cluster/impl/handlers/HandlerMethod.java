@@ -1,0 +1,51 @@
+/*
+ * Copyright 2026 The Quorate Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.quorate.cluster.impl.handlers;
+
+import io.leangen.geantyref.GenericTypeReflector;
+import java.lang.annotation.Annotation;
+import java.lang.reflect.Method;
+import java.lang.reflect.Type;
+import java.util.stream.IntStream;
+
+/**
+ * A method of a handler that has a role.
+ *
+ * @param handler the class that says what type variables stand for
+ * @param method what is called
+ * @param role its annotation
+ * @param declaration the method of an interface that has the annotation, else the method itself
+ */
+record HandlerMethod(Class<?> handler, Method method, Annotation role, Method declaration) {
+
+  Type parameterType(int index) {
+    Type written = method.getGenericParameterTypes()[index];
+    return GenericTypes.isOpen(written)
+        ? GenericTypeReflector.getParameterTypes(method, handler)[index]
+        : written;
+  }
+
+  Type returnType() {
+    Type written = method.getGenericReturnType();
+    return GenericTypes.isOpen(written)
+        ? GenericTypeReflector.getReturnType(method, handler)
+        : written;
+  }
+
+  /** Whether a parameter's type is only known at the call. */
+  boolean hasOpenParameter() {
+    return IntStream.range(0, method.getParameterCount())
+        .mapToObj(this::parameterType)
+        .anyMatch(GenericTypes::isOpen);
+  }
+
+  /** Whether a parameter's or the reply's type is only known at the call. */
+  boolean isOpen() {
+    return method.getTypeParameters().length > 0
+        || hasOpenParameter()
+        || GenericTypes.isOpen(returnType())
+        || GenericTypes.isRawWrapper(returnType());
+  }
+}

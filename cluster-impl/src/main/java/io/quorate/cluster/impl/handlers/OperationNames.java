@@ -1,0 +1,92 @@
+/*
+ * Copyright 2026 The Quorate Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.quorate.cluster.impl.handlers;
+
+import io.quorate.cluster.ClusterException.Code;
+import io.quorate.cluster.NotCommittedException;
+import io.quorate.cluster.spi.OperationDefinition.Kind;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+
+/**
+ * Finds operations by the names that callers give: {@code operation} or {@code handler/operation}.
+ * Not changed once the node has started.
+ */
+public final class OperationNames {
+  private final Map<String, List<BoundOperation>> declared = new HashMap<>();
+  private final List<BoundOperation> anyName = new ArrayList<>();
+
+  OperationNames() {}
+
+  void add(BoundOperation operation) {
+    if (operation.takesAnyName()) {
+      add(anyName, operation);
+      return;
+    }
+    for (String name : List.of(operation.operation(), qualified(operation))) {
+      add(declared.computeIfAbsent(name, key -> new ArrayList<>()), operation);
+    }
+  }
+
+  private static void add(List<BoundOperation> versions, BoundOperation operation) {
+    versions.add(operation);
+    versions.sort((a, b) -> Integer.compare(b.key().version(), a.key().version()));
+  }
+
+  /**
+   * The versions of the operation that a name means, the newest first; empty if there is none.
+   *
+   * @param read whether a name that nothing declares is meant as a read
+   * @throws NotCommittedException when the name means operations of several handlers
+   */
+  public List<BoundOperation> versions(String name, boolean read) {
+    List<BoundOperation> found = declared.get(name);
+    if (found == null) {
+      return anyName.stream()
+          .filter(each -> (each.definition().kind() == Kind.READ) == read)
+          .map(each -> each.calledAs(withoutPrefix(name, each.key().handler() + "/")))
+          .filter(
+              each ->
+                  DefinitionCheck.NAME.matcher(each.operation()).matches()
+                      && !declared.containsKey(each.operation()))
+          .toList();
+    }
+    if (isShared(found)) {
+      throw NotCommittedException.of(
+          Code.UNKNOWN_OPERATION,
+          found.stream()
+              .map(OperationNames::qualified)
+              .distinct()
+              .sorted()
+              .collect(
+                  Collectors.joining(
+                      " or ", "several handlers offer operation \"" + name + "\"; call ", "")));
+    }
+    return found;
+  }
+
+  /** The shortest name that means an operation. */
+  public String of(BoundOperation operation) {
+    return isShared(declared.getOrDefault(operation.operation(), List.of()))
+        ? qualified(operation)
+        : operation.operation();
+  }
+
+  private static String withoutPrefix(String name, String prefix) {
+    return name.startsWith(prefix) ? name.substring(prefix.length()) : name;
+  }
+
+  private static boolean isShared(List<BoundOperation> operations) {
+    return operations.size() > 1
+        && operations.stream().map(each -> each.key().handler()).distinct().count() > 1;
+  }
+
+  private static String qualified(BoundOperation operation) {
+    return operation.key().handler() + "/" + operation.operation();
+  }
+}
