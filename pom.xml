@@ -32,6 +32,9 @@
     <module>examples/ledger</module>
     <module>cluster-helidon-sample</module>
     <module>examples/open-liberty</module>
+    <module>examples/orders/service</module>
+    <module>examples/orders/helidon</module>
+    <module>examples/orders/liberty</module>
     <module>cluster-tck/handlers</module>
     <module>cluster-tck</module>
     <module>cluster-tck/embedded</module>
@@ -81,6 +84,11 @@
     <jspecify.version>1.0.1</jspecify.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <uplot.version>1.6.30</uplot.version>
+    <!-- Of the order example. -->
+    <jakartaee.version>10.0.0</jakartaee.version>
+    <microprofile-fault-tolerance.version>4.0.2</microprofile-fault-tolerance.version>
+    <h2.version>2.4.240</h2.version>
+    <orders-helidon.version>4.1.6</orders-helidon.version>
 
     <weld.version>6.0.4.Final</weld.version>
     <smallrye-config.version>3.11.2</smallrye-config.version>

@@ -12,6 +12,7 @@ readonly integration_budgets='
 240 cluster-helidon-sample,examples/open-liberty
 150 examples/ledger
 120 cluster-cdi
+120 examples/orders/liberty
 20 cluster-reactive-messaging
 20 cluster-helidon-grpc
 10 cluster-bench

@@ -1,0 +1,43 @@
+/*
+ * Copyright 2026 The Quorate Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.quorate.examples.orders;
+
+import io.quorate.cluster.ClusterHandler;
+import io.quorate.cluster.LoadSnapshot;
+import io.quorate.cluster.SaveSnapshot;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/** The reports, as every node holds them. */
+@ClusterHandler("reports")
+public class ReportArchive implements Reports {
+  private final Map<LocalDate, Report> reports = new TreeMap<>();
+
+  @Override
+  public boolean file(Report report) {
+    return reports.putIfAbsent(report.day(), report) == null;
+  }
+
+  @Override
+  public List<Report> all() {
+    return List.copyOf(reports.values());
+  }
+
+  @SaveSnapshot
+  void save(OutputStream out) throws IOException {
+    Snapshots.save(all(), out);
+  }
+
+  @LoadSnapshot
+  void load(InputStream in) throws IOException {
+    reports.clear();
+    Snapshots.load(in, Report[].class).forEach(this::file);
+  }
+}
