@@ -99,20 +99,21 @@ class SnapshotTurnsIT {
             .set("quorate.raft.snapshot-entries", Integer.toString(ENTRIES_BETWEEN));
     Cluster first = cluster.form(3).node("n1");
     saving.time = Duration.ofMillis(300);
-    await()
-        .atMost(Duration.ofSeconds(30))
-        .pollInterval(Duration.ofMillis(1))
-        .until(
-            () -> {
-              get(first.appWrite("add", null, Long.class));
-              return figure(first, INDEX) > 0;
-            });
+    // Past the turn of the leader, and short of the threefold, where it saves without handing over.
+    for (int i = 0; i < 2 * ENTRIES_BETWEEN; i++) {
+      get(first.appWrite("add", null, Long.class));
+    }
+    await().atMost(Duration.ofSeconds(30)).until(() -> figure(first, INDEX) > 0);
     for (String id : List.of("n2", "n3")) {
       await().until(() -> figure(cluster.node(id), INDEX) > 0);
     }
-    assertTrue(
-        figure(first, "quorate_leader_changes_total") >= 2,
-        "it has saved its state while it led, and writes waited for that");
+    // The count rises when the next leader is known, which may be after the snapshot.
+    await()
+        .untilAsserted(
+            () ->
+                assertTrue(
+                    figure(first, "quorate_leader_changes_total") >= 2,
+                    "it has saved its state while it led, and writes waited for that"));
   }
 
   @Test
