@@ -6,12 +6,13 @@ package io.quorate.cluster.impl;
 
 import io.quorate.cluster.impl.consensus.Consensus;
 import io.quorate.cluster.impl.consensus.Peer;
-import io.quorate.cluster.impl.security.Incumbents;
+import io.quorate.cluster.impl.security.ConfiguredPeers;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /** The voters and listeners that this node knows from its own configuration. */
-record ConfiguredNodes(Identity identity, Supplier<Consensus> consensus) implements Incumbents {
+record ConfiguredNodes(Identity identity, Supplier<Consensus> consensus)
+    implements ConfiguredPeers {
   @Override
   public boolean self() {
     return identity.node().clusterUuid() != null;

@@ -5,9 +5,9 @@
 package io.quorate.cluster.impl;
 
 import io.quorate.cluster.ClusterStartException;
-import io.quorate.cluster.impl.format.CharterFile;
-import io.quorate.cluster.impl.founding.Charter;
-import io.quorate.cluster.impl.founding.Charters;
+import io.quorate.cluster.impl.bootstrap.BootstrapProposal;
+import io.quorate.cluster.impl.bootstrap.ProposalStore;
+import io.quorate.cluster.impl.format.ProposalFile;
 import java.nio.file.Path;
 import java.util.Optional;
 
@@ -16,22 +16,22 @@ import java.util.Optional;
  * process is another incarnation next time, which no charter names. Changed by one thread, read by
  * any.
  */
-final class DurableCharters implements Charters {
-  private final Optional<CharterFile> file;
-  private volatile Optional<Charter> accepted;
+final class DurableCharters implements ProposalStore {
+  private final Optional<ProposalFile> file;
+  private volatile Optional<BootstrapProposal> accepted;
 
   /** Those of a data directory, if there is one. */
   DurableCharters(Optional<Path> root) {
-    this.file = root.map(CharterFile::new);
+    this.file = root.map(ProposalFile::new);
     this.accepted =
-        file.flatMap(CharterFile::read)
+        file.flatMap(ProposalFile::read)
             .filter(bytes -> bytes.length > 0)
             .map(bytes -> decoded(root.orElseThrow(), bytes));
   }
 
-  private static Charter decoded(Path root, byte[] bytes) {
+  private static BootstrapProposal decoded(Path root, byte[] bytes) {
     try {
-      return Charter.decode(bytes);
+      return BootstrapProposal.decode(bytes);
     } catch (IllegalArgumentException e) {
       throw new ClusterStartException(
           "quorate.data-dir = "
@@ -44,19 +44,19 @@ final class DurableCharters implements Charters {
   }
 
   @Override
-  public Optional<Charter> accepted() {
+  public Optional<BootstrapProposal> accepted() {
     return accepted;
   }
 
   @Override
-  public void accept(Charter charter) {
+  public void accept(BootstrapProposal charter) {
     file.ifPresent(kept -> kept.write(charter.encode()));
     accepted = Optional.of(charter);
   }
 
   @Override
   public void withdraw() {
-    file.ifPresent(CharterFile::remove);
+    file.ifPresent(ProposalFile::remove);
     accepted = Optional.empty();
   }
 }

@@ -6,12 +6,12 @@ package io.quorate.cluster.impl;
 
 import io.quorate.cluster.ClusterStartException;
 import io.quorate.cluster.ConfigKeys;
-import io.quorate.cluster.impl.consensus.FirstVoters;
+import io.quorate.cluster.impl.bootstrap.BootstrapProposal;
+import io.quorate.cluster.impl.bootstrap.BootstrapProtocol;
+import io.quorate.cluster.impl.bootstrap.InitialVoter;
+import io.quorate.cluster.impl.consensus.InitialConfiguration;
 import io.quorate.cluster.impl.consensus.RaftView;
 import io.quorate.cluster.impl.format.DataDirectoryException;
-import io.quorate.cluster.impl.founding.Charter;
-import io.quorate.cluster.impl.founding.Founder;
-import io.quorate.cluster.impl.founding.Founding;
 import io.quorate.cluster.impl.membership.NodeInfo;
 import io.quorate.cluster.spi.LogCode;
 import java.util.List;
@@ -83,24 +83,24 @@ final class Formation {
       return;
     }
     try {
-      FirstVoters first =
+      InitialConfiguration first =
           FoundingDuties.firstVoters(parts.charters().accepted().orElseGet(() -> charter(self)));
       parts.consensus().form(first.clusterId(), first.voters());
       LOG.info("{}: formed cluster {}", parts.nodeId(), first.clusterId());
       done = true;
     } catch (DataDirectoryException | ClusterStartException e) {
       parts.foundingWait().failed(e);
-      nextTry = System.nanoTime() + Founding.REPEAT.toNanos();
+      nextTry = System.nanoTime() + BootstrapProtocol.REPEAT.toNanos();
     }
   }
 
   /** Kept, as the engine forgets whom a log was opened for when it ends before the first entry. */
-  private Charter charter(NodeInfo self) {
-    Charter charter =
-        new Charter(
+  private BootstrapProposal charter(NodeInfo self) {
+    BootstrapProposal charter =
+        new BootstrapProposal(
             UUID.randomUUID(),
             self.nodeId(),
-            List.of(new Founder(self.nodeId(), self.incarnation(), self.raftAddress())));
+            List.of(new InitialVoter(self.nodeId(), self.incarnation(), self.raftAddress())));
     parts.charters().accept(charter);
     return charter;
   }

@@ -6,11 +6,11 @@ package io.quorate.cluster.impl;
 
 import io.quorate.cluster.ClusterConfig;
 import io.quorate.cluster.ConfigKeys;
+import io.quorate.cluster.impl.bootstrap.BootstrapExpectations;
+import io.quorate.cluster.impl.bootstrap.BootstrapTransport.ObservedNode;
 import io.quorate.cluster.impl.consensus.Consensus;
 import io.quorate.cluster.impl.discovery.Discovery;
 import io.quorate.cluster.impl.discovery.Gap;
-import io.quorate.cluster.impl.founding.Expectations;
-import io.quorate.cluster.impl.founding.FoundingPeers.Seen;
 import io.quorate.cluster.impl.membership.Membership;
 import java.util.List;
 import java.util.Optional;
@@ -32,7 +32,7 @@ final class FormationDoubts {
   private final Membership membership;
   private final Discovery discovery;
   private final SeedCheck seeds;
-  private final Supplier<List<Seen>> seen;
+  private final Supplier<List<ObservedNode>> seen;
 
   FormationDoubts(
       ClusterConfig config,
@@ -40,7 +40,7 @@ final class FormationDoubts {
       Membership membership,
       Discovery discovery,
       SeedCheck seeds,
-      Supplier<List<Seen>> seen) {
+      Supplier<List<ObservedNode>> seen) {
     this.config = config;
     this.consensus = consensus;
     this.membership = membership;
@@ -59,7 +59,7 @@ final class FormationDoubts {
 
   /** Who may form a cluster of another number of nodes. */
   Optional<String> numbers() {
-    Expectations alone = new Expectations(1, seen.get());
+    BootstrapExpectations alone = new BootstrapExpectations(1, seen.get());
     return alone.mayFormAlone() || alone.clusterSeen()
         ? Optional.empty()
         : Optional.of(

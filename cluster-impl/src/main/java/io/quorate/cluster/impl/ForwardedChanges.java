@@ -4,9 +4,9 @@
  */
 package io.quorate.cluster.impl;
 
-import io.quorate.cluster.impl.changes.Changes;
+import io.quorate.cluster.impl.reconfiguration.RaftClusterAdmin;
+import io.quorate.cluster.impl.rpc.CallKind;
 import io.quorate.cluster.impl.security.Audit;
-import io.quorate.cluster.impl.writes.CallKind;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -25,11 +25,11 @@ final class ForwardedChanges {
   private static final String NO_ADDRESS = "-";
   private static final byte[] DONE = new byte[0];
 
-  private final Changes changes;
+  private final RaftClusterAdmin changes;
   private final BooleanSupplier leads;
   private final Audit audit;
 
-  ForwardedChanges(Changes changes, BooleanSupplier leads, Audit audit) {
+  ForwardedChanges(RaftClusterAdmin changes, BooleanSupplier leads, Audit audit) {
     this.changes = changes;
     this.leads = leads;
     this.audit = audit;

@@ -6,14 +6,14 @@ package io.quorate.cluster.impl;
 
 import io.quorate.cluster.ClusterStartException;
 import io.quorate.cluster.ConfigKeys;
-import io.quorate.cluster.impl.consensus.FirstVoters;
+import io.quorate.cluster.impl.bootstrap.BootstrapMessage;
+import io.quorate.cluster.impl.bootstrap.BootstrapProposal;
+import io.quorate.cluster.impl.bootstrap.BootstrapProtocol;
+import io.quorate.cluster.impl.bootstrap.BootstrapTransport;
+import io.quorate.cluster.impl.consensus.InitialConfiguration;
 import io.quorate.cluster.impl.consensus.Peer;
 import io.quorate.cluster.impl.consensus.RaftView;
 import io.quorate.cluster.impl.format.DataDirectoryException;
-import io.quorate.cluster.impl.founding.Charter;
-import io.quorate.cluster.impl.founding.Founding;
-import io.quorate.cluster.impl.founding.FoundingPeers;
-import io.quorate.cluster.impl.founding.Message;
 import io.quorate.cluster.impl.membership.MessageKinds;
 import java.util.List;
 import java.util.Optional;
@@ -22,12 +22,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Founding over membership. Confined to the scheduler's thread. */
-final class FoundingDuties implements FoundingPeers {
+final class FoundingDuties implements BootstrapTransport {
   private static final Logger LOG = LoggerFactory.getLogger(FoundingDuties.class);
 
   private final NodeParts parts;
   private final FoundingWait wait;
-  private final Founding founding;
+  private final BootstrapProtocol founding;
   private String told = "";
   private long nextTry = System.nanoTime();
 
@@ -35,7 +35,7 @@ final class FoundingDuties implements FoundingPeers {
     this.parts = parts;
     this.wait = parts.foundingWait();
     this.founding =
-        new Founding(
+        new BootstrapProtocol(
             parts.nodeId(),
             parts.identity().node().incarnation(),
             parts.config().get(ConfigKeys.BOOTSTRAP_EXPECT),
@@ -69,7 +69,7 @@ final class FoundingDuties implements FoundingPeers {
   /** What the disk or the engine refuses is told, and tried again after a while. */
   private void attempt(Runnable step) {
     try {
-      Optional<Charter> before = parts.charters().accepted();
+      Optional<BootstrapProposal> before = parts.charters().accepted();
       step.run();
       wait.refused(founding.refusal());
       if (!before.equals(parts.charters().accepted())) {
@@ -77,7 +77,7 @@ final class FoundingDuties implements FoundingPeers {
       }
     } catch (DataDirectoryException | ClusterStartException e) {
       wait.failed(e);
-      nextTry = System.nanoTime() + Founding.REPEAT.toNanos();
+      nextTry = System.nanoTime() + BootstrapProtocol.REPEAT.toNanos();
     }
   }
 
@@ -89,9 +89,9 @@ final class FoundingDuties implements FoundingPeers {
   }
 
   void heard(String from, byte[] payload) {
-    Message message;
+    BootstrapMessage message;
     try {
-      message = Message.decode(payload);
+      message = BootstrapMessage.decode(payload);
     } catch (IllegalArgumentException e) {
       LOG.warn("{}: {} sent {}", parts.nodeId(), from, e.getMessage());
       return;
@@ -106,17 +106,17 @@ final class FoundingDuties implements FoundingPeers {
   }
 
   @Override
-  public List<Seen> seen() {
+  public List<ObservedNode> seen() {
     return wait.seen();
   }
 
   @Override
-  public void send(String nodeId, Message message) {
+  public void send(String nodeId, BootstrapMessage message) {
     parts.membership().send(nodeId, MessageKinds.FOUNDING, message.encode());
   }
 
   @Override
-  public void form(Charter charter) {
+  public void form(BootstrapProposal charter) {
     charter
         .founders()
         .forEach(
@@ -124,13 +124,13 @@ final class FoundingDuties implements FoundingPeers {
                 parts
                     .addresses()
                     .given(founder.nodeId(), founder.incarnation(), founder.raftAddress()));
-    FirstVoters first = firstVoters(charter);
+    InitialConfiguration first = firstVoters(charter);
     parts.consensus().form(first.clusterId(), first.voters());
   }
 
   /** Those whom a charter lets vote. */
-  static FirstVoters firstVoters(Charter charter) {
-    return new FirstVoters(
+  static InitialConfiguration firstVoters(BootstrapProposal charter) {
+    return new InitialConfiguration(
         charter.clusterId(),
         charter.founders().stream()
             .map(founder -> new Peer(founder.nodeId(), founder.incarnation(), true))

@@ -6,15 +6,15 @@ package io.quorate.cluster.impl;
 
 import io.quorate.cluster.ClusterConfig;
 import io.quorate.cluster.ConfigKeys;
-import io.quorate.cluster.impl.autopilot.AnnouncedRole;
-import io.quorate.cluster.impl.founding.Bond;
-import io.quorate.cluster.impl.founding.Charters;
-import io.quorate.cluster.impl.founding.Expectations;
-import io.quorate.cluster.impl.founding.Founder;
-import io.quorate.cluster.impl.founding.FoundingPeers.Seen;
+import io.quorate.cluster.impl.bootstrap.AcceptedProposal;
+import io.quorate.cluster.impl.bootstrap.BootstrapExpectations;
+import io.quorate.cluster.impl.bootstrap.BootstrapTransport.ObservedNode;
+import io.quorate.cluster.impl.bootstrap.InitialVoter;
+import io.quorate.cluster.impl.bootstrap.ProposalStore;
 import io.quorate.cluster.impl.membership.AnnouncedNumber;
 import io.quorate.cluster.impl.membership.Membership;
 import io.quorate.cluster.impl.membership.NodeInfo;
+import io.quorate.cluster.impl.reconfiguration.autopilot.AnnouncedRole;
 import io.quorate.cluster.spi.LogCode;
 import java.time.Duration;
 import java.util.List;
@@ -33,12 +33,13 @@ final class FoundingWait {
   private final int expected;
   private final Identity identity;
   private final Membership membership;
-  private final Charters charters;
+  private final ProposalStore charters;
   private volatile String problem = "";
   private volatile long failedAt;
   private volatile String refusal = "";
 
-  FoundingWait(ClusterConfig config, Identity identity, Membership membership, Charters charters) {
+  FoundingWait(
+      ClusterConfig config, Identity identity, Membership membership, ProposalStore charters) {
     this.nodeId = config.get(ConfigKeys.NODE_ID);
     this.expected = config.get(ConfigKeys.BOOTSTRAP_EXPECT);
     this.identity = identity;
@@ -64,13 +65,13 @@ final class FoundingWait {
     if (!problem.isEmpty() && System.nanoTime() - failedAt < LASTS.toNanos()) {
       return Optional.of(nodeId + " cannot form a cluster: " + problem);
     }
-    List<Seen> seen = seen();
+    List<ObservedNode> seen = seen();
     Optional<String> bound =
-        charters.accepted().flatMap(charter -> new Bond(charter, seen).waiting(nodeId));
+        charters.accepted().flatMap(charter -> new AcceptedProposal(charter, seen).waiting(nodeId));
     if (bound.isPresent() || expected == 0) {
       return bound;
     }
-    return new Expectations(expected, seen)
+    return new BootstrapExpectations(expected, seen)
         .waiting(nodeId)
         .map(waiting -> refusal.isEmpty() ? waiting : waiting + "; " + refusal);
   }
@@ -96,13 +97,13 @@ final class FoundingWait {
   }
 
   /** All that are seen, this node included. */
-  List<Seen> seen() {
+  List<ObservedNode> seen() {
     return membership.view().members().stream().map(FoundingWait::seen).toList();
   }
 
-  private static Seen seen(NodeInfo info) {
-    return new Seen(
-        new Founder(info.nodeId(), info.incarnation(), info.raftAddress()),
+  private static ObservedNode seen(NodeInfo info) {
+    return new ObservedNode(
+        new InitialVoter(info.nodeId(), info.incarnation(), info.raftAddress()),
         AnnouncedRole.of(info.roles()) == AnnouncedRole.VOTER,
         AnnouncedNumber.EXPECTED.of(info.roles()),
         Optional.ofNullable(info.clusterUuid()));

@@ -5,8 +5,8 @@
 package io.quorate.cluster.impl;
 
 import io.quorate.cluster.ClusterException.Code;
-import io.quorate.cluster.impl.writes.CallKind;
-import io.quorate.cluster.impl.writes.RemoteRefusal;
+import io.quorate.cluster.impl.rpc.CallKind;
+import io.quorate.cluster.impl.rpc.RemoteRefusal;
 import java.util.Arrays;
 import java.util.EnumMap;
 import java.util.Map;

@@ -9,7 +9,7 @@ import io.quorate.cluster.ClusterStartException;
 import io.quorate.cluster.ConfigKeys;
 import io.quorate.cluster.impl.format.ShapeFile;
 import io.quorate.cluster.impl.handlers.HandlerRegistry;
-import io.quorate.cluster.impl.shapes.OperationShape;
+import io.quorate.cluster.impl.handlers.shapes.OperationShape;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;

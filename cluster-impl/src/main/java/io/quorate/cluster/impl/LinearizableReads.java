@@ -7,7 +7,7 @@ package io.quorate.cluster.impl;
 import io.quorate.cluster.ClusterException;
 import io.quorate.cluster.ClusterException.Code;
 import io.quorate.cluster.StaleReadException;
-import io.quorate.cluster.impl.writes.HandOut;
+import io.quorate.cluster.impl.writes.CompletionGate;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -37,7 +37,7 @@ final class LinearizableReads {
 
   private final Supplier<CompletableFuture<Long>> barrier;
   private final Runner runner;
-  private final HandOut handOut;
+  private final CompletionGate handOut;
   private final ScheduledExecutorService scheduler;
   private List<PendingRead> gathering = new ArrayList<>();
   private List<PendingRead> asking = List.of();
@@ -47,7 +47,7 @@ final class LinearizableReads {
   LinearizableReads(
       Supplier<CompletableFuture<Long>> barrier,
       Runner runner,
-      HandOut handOut,
+      CompletionGate handOut,
       ScheduledExecutorService scheduler) {
     this.barrier = barrier;
     this.runner = runner;

@@ -6,12 +6,12 @@ package io.quorate.cluster.impl;
 
 import io.quorate.cluster.HostPort;
 import io.quorate.cluster.TopicPattern;
-import io.quorate.cluster.impl.delivery.MemberStreams;
 import io.quorate.cluster.impl.management.net.GrpcMemberStream;
 import io.quorate.cluster.impl.membership.Membership;
 import io.quorate.cluster.impl.membership.NodeInfo;
 import io.quorate.cluster.impl.security.Tls;
 import io.quorate.cluster.impl.topics.StartPoint;
+import io.quorate.cluster.impl.topics.delivery.MemberStreams;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Executor;

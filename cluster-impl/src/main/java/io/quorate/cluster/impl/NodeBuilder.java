@@ -11,7 +11,7 @@ import io.quorate.cluster.ConfigKeys;
 import io.quorate.cluster.impl.consensus.EngineLocals;
 import io.quorate.cluster.impl.discovery.Sources;
 import io.quorate.cluster.impl.handlers.HandlerRegistry;
-import io.quorate.cluster.impl.logging.LogLevels;
+import io.quorate.cluster.impl.telemetry.logging.LogLevels;
 import io.quorate.cluster.impl.threads.Threads;
 import io.quorate.cluster.spi.CallScope;
 import io.quorate.cluster.spi.DiscoveryProvider;

@@ -5,11 +5,11 @@
 package io.quorate.cluster.impl;
 
 import io.quorate.cluster.Member;
-import io.quorate.cluster.impl.telemetry.ConnectionFigures;
-import io.quorate.cluster.impl.telemetry.DiscoveryFigure;
-import io.quorate.cluster.impl.telemetry.Figures;
-import io.quorate.cluster.impl.telemetry.TlsFigures;
-import io.quorate.cluster.impl.telemetry.TopicFigures;
+import io.quorate.cluster.impl.telemetry.ConnectionStats;
+import io.quorate.cluster.impl.telemetry.DiscoveryStats;
+import io.quorate.cluster.impl.telemetry.MetricsSource;
+import io.quorate.cluster.impl.telemetry.TlsStats;
+import io.quorate.cluster.impl.telemetry.TopicStats;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -17,7 +17,7 @@ import java.util.OptionalDouble;
 import java.util.TreeMap;
 
 /** What scrapes read off a node. */
-final class NodeFigures implements Figures {
+final class NodeFigures implements MetricsSource {
   private final NodeParts parts;
 
   NodeFigures(NodeParts parts) {
@@ -95,26 +95,26 @@ final class NodeFigures implements Figures {
   }
 
   @Override
-  public ConnectionFigures connections() {
+  public ConnectionStats connections() {
     return parts.consensus().connections();
   }
 
   @Override
-  public Optional<TlsFigures> tls() {
+  public Optional<TlsStats> tls() {
     return parts.tls().map(NodeSecurity::figures);
   }
 
   @Override
-  public TopicFigures topics() {
+  public TopicStats topics() {
     return parts.delivery().figures();
   }
 
   @Override
-  public List<DiscoveryFigure> discovery() {
+  public List<DiscoveryStats> discovery() {
     return parts.discovery().figures().stream()
         .map(
             kind ->
-                new DiscoveryFigure(kind.kind(), kind.looks(), kind.failures(), kind.addresses()))
+                new DiscoveryStats(kind.kind(), kind.looks(), kind.failures(), kind.addresses()))
         .toList();
   }
 

@@ -9,17 +9,8 @@ import io.quorate.cluster.ClusterConfig;
 import io.quorate.cluster.ClusterException.Code;
 import io.quorate.cluster.ConfigKeys;
 import io.quorate.cluster.event.NodeHalted;
-import io.quorate.cluster.impl.autopilot.AnnouncedRole;
-import io.quorate.cluster.impl.changes.AddressBook;
-import io.quorate.cluster.impl.changes.AutopilotDuties;
-import io.quorate.cluster.impl.changes.Changes;
-import io.quorate.cluster.impl.changes.Presence;
-import io.quorate.cluster.impl.clocks.LogClock;
-import io.quorate.cluster.impl.clocks.VoterClocks;
 import io.quorate.cluster.impl.consensus.Consensus;
 import io.quorate.cluster.impl.consensus.RatisConsensus;
-import io.quorate.cluster.impl.delivery.Delivery;
-import io.quorate.cluster.impl.delivery.DurableSubscribers;
 import io.quorate.cluster.impl.discovery.Discovery;
 import io.quorate.cluster.impl.discovery.Sources;
 import io.quorate.cluster.impl.events.EventBus;
@@ -27,6 +18,12 @@ import io.quorate.cluster.impl.format.AddressFile;
 import io.quorate.cluster.impl.format.OperationKey;
 import io.quorate.cluster.impl.handlers.HandlerRegistry;
 import io.quorate.cluster.impl.membership.Membership;
+import io.quorate.cluster.impl.reconfiguration.AddressBook;
+import io.quorate.cluster.impl.reconfiguration.AutopilotRunner;
+import io.quorate.cluster.impl.reconfiguration.PeerLiveness;
+import io.quorate.cluster.impl.reconfiguration.RaftClusterAdmin;
+import io.quorate.cluster.impl.reconfiguration.autopilot.AnnouncedRole;
+import io.quorate.cluster.impl.rpc.Route;
 import io.quorate.cluster.impl.security.Access;
 import io.quorate.cluster.impl.security.Tls;
 import io.quorate.cluster.impl.state.HaltSwitch;
@@ -37,15 +34,18 @@ import io.quorate.cluster.impl.state.Tables;
 import io.quorate.cluster.impl.telemetry.NodeCounters;
 import io.quorate.cluster.impl.threads.Threads;
 import io.quorate.cluster.impl.topics.TopicCommand;
+import io.quorate.cluster.impl.topics.delivery.Delivery;
+import io.quorate.cluster.impl.topics.delivery.DurableSubscribers;
 import io.quorate.cluster.impl.writes.Barriers;
 import io.quorate.cluster.impl.writes.Batcher;
+import io.quorate.cluster.impl.writes.CompletionGate;
 import io.quorate.cluster.impl.writes.Completions;
 import io.quorate.cluster.impl.writes.ForwardedWrites;
-import io.quorate.cluster.impl.writes.HandOut;
-import io.quorate.cluster.impl.writes.Route;
-import io.quorate.cluster.impl.writes.WriteOrigin;
+import io.quorate.cluster.impl.writes.WriteClient;
 import io.quorate.cluster.impl.writes.WriteRefusal;
 import io.quorate.cluster.impl.writes.Writer;
+import io.quorate.cluster.impl.writes.clock.LogClock;
+import io.quorate.cluster.impl.writes.clock.VoterClocks;
 import io.quorate.cluster.spi.LogCode;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -81,7 +81,7 @@ final class NodeParts {
   private final Batcher batcher;
   private final Completions completions;
   private final CommitAnnouncements commits;
-  private final WriteOrigin origin;
+  private final WriteClient origin;
   private final Barriers barriers;
   private final Supplier<CompletableFuture<Long>> localBarrier;
   private final Reads reads;
@@ -89,7 +89,7 @@ final class NodeParts {
   private final ForwardedWrites forwarded;
   private final NodeListener listener = new NodeListener();
   private final Membership membership;
-  private final Presence presence;
+  private final PeerLiveness presence;
   private final Discovery discovery;
   private final FoundingWait foundingWait;
   private final SeedCheck seedCheck;
@@ -97,8 +97,8 @@ final class NodeParts {
   private final ForeignClusters foreign;
   private final Admission admission;
   private final StatusReport report;
-  private final Changes changes;
-  private final AutopilotDuties autopilot;
+  private final RaftClusterAdmin changes;
+  private final AutopilotRunner autopilot;
   private final SnapshotTrigger snapshots;
   private final LogMembers members;
   private final Delivery delivery;
@@ -147,7 +147,7 @@ final class NodeParts {
     this.logClock = new LogClock(state.tables()::logTime, voterClocks, System::nanoTime);
     this.links = new PeerLinks(consensus);
     this.commits = new CommitAnnouncements(consensus, scheduler);
-    HandOut handOut = new HandOut(scheduler);
+    CompletionGate handOut = new CompletionGate(scheduler);
     this.batcher =
         new Batcher(
             settings.batch(),
@@ -161,7 +161,7 @@ final class NodeParts {
     this.localBarrier = faults.engineReads() ? consensus::engineReadIndex : batcher::barrier;
     this.completions = new Completions(virtual, handOut, scheduler);
     this.origin =
-        new WriteOrigin(
+        new WriteClient(
             settings.origin(), batcher, links, sinks, completions, handOut, scheduler, counters);
     this.barriers = new Barriers(localBarrier, links);
     this.reads =
@@ -187,7 +187,7 @@ final class NodeParts {
         Membership.jgroups(
             settings.membership(), settings.nodeInfo(handlers), listener, threads, tls);
     this.presence =
-        new Presence(
+        new PeerLiveness(
             nodeId, config.get(ConfigKeys.RAFT_ELECTION_TIMEOUT_MAX), consensus, membership);
     this.access = new Access(config, tls, this::nodeIds);
     this.discovery = new Discovery(sources, settings.discovery(), threads);
@@ -212,7 +212,7 @@ final class NodeParts {
             foundingWait::waiting,
             this::warnings);
     this.changes =
-        new Changes(
+        new RaftClusterAdmin(
             nodeId,
             consensus,
             membership,
@@ -225,7 +225,7 @@ final class NodeParts {
             () -> snapshots().take(),
             () -> closed);
     this.autopilot =
-        new AutopilotDuties(nodeId, settings.autopilot(), consensus, membership, presence, changes);
+        new AutopilotRunner(nodeId, settings.autopilot(), consensus, membership, presence, changes);
     this.snapshots =
         new SnapshotTrigger(
             nodeId,
@@ -394,7 +394,7 @@ final class NodeParts {
     return commits;
   }
 
-  WriteOrigin origin() {
+  WriteClient origin() {
     return origin;
   }
 
@@ -430,7 +430,7 @@ final class NodeParts {
     return membership;
   }
 
-  Presence presence() {
+  PeerLiveness presence() {
     return presence;
   }
 
@@ -495,11 +495,11 @@ final class NodeParts {
     return cluster;
   }
 
-  Changes changes() {
+  RaftClusterAdmin changes() {
     return changes;
   }
 
-  AutopilotDuties autopilot() {
+  AutopilotRunner autopilot() {
     return autopilot;
   }
 

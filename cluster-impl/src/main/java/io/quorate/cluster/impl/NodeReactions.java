@@ -11,18 +11,18 @@ import io.quorate.cluster.event.ClusterEvent;
 import io.quorate.cluster.event.MemberFailed;
 import io.quorate.cluster.event.MemberJoined;
 import io.quorate.cluster.event.MemberLeft;
-import io.quorate.cluster.impl.changes.AutopilotDuties;
-import io.quorate.cluster.impl.clocks.ClockExchange;
 import io.quorate.cluster.impl.consensus.Peer;
 import io.quorate.cluster.impl.consensus.RaftView;
-import io.quorate.cluster.impl.digests.DigestExchange;
 import io.quorate.cluster.impl.format.Outcome;
 import io.quorate.cluster.impl.membership.MessageKinds;
 import io.quorate.cluster.impl.membership.NodeInfo;
+import io.quorate.cluster.impl.reconfiguration.AutopilotRunner;
+import io.quorate.cluster.impl.rpc.CallKind;
+import io.quorate.cluster.impl.rpc.RemoteRefusal;
+import io.quorate.cluster.impl.rpc.Route;
 import io.quorate.cluster.impl.state.SystemCommand;
-import io.quorate.cluster.impl.writes.CallKind;
-import io.quorate.cluster.impl.writes.RemoteRefusal;
-import io.quorate.cluster.impl.writes.Route;
+import io.quorate.cluster.impl.state.digests.DigestExchange;
+import io.quorate.cluster.impl.writes.clock.ClockExchange;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.UUID;
@@ -56,7 +56,7 @@ final class NodeReactions implements Reactions {
   private final Formation formation;
   private final TopicDuties topics;
   private final FoundingDuties founding;
-  private final AutopilotDuties autopilot;
+  private final AutopilotRunner autopilot;
   private final AtomicBoolean lookPlanned = new AtomicBoolean();
 
   NodeReactions(NodeParts parts, CompletableFuture<Void> ready, Management management) {

@@ -11,7 +11,7 @@ import io.quorate.cluster.impl.security.BadCredentialsException;
 import io.quorate.cluster.impl.security.Plane;
 import io.quorate.cluster.impl.security.Tls;
 import io.quorate.cluster.impl.security.TlsSettings;
-import io.quorate.cluster.impl.telemetry.TlsFigures;
+import io.quorate.cluster.impl.telemetry.TlsStats;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.util.HashMap;
@@ -78,11 +78,11 @@ final class NodeSecurity {
     }
   }
 
-  static TlsFigures figures(Tls tls) {
+  static TlsStats figures(Tls tls) {
     Map<String, Long> refusals = new HashMap<>();
     for (Plane plane : Plane.values()) {
       refusals.put(plane.label(), tls.refusals(plane));
     }
-    return new TlsFigures(tls.validFor().toMillis() / 1e3, tls.generation() - 1L, refusals);
+    return new TlsStats(tls.validFor().toMillis() / 1e3, tls.generation() - 1L, refusals);
   }
 }

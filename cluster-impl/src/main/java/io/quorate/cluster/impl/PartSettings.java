@@ -8,21 +8,21 @@ import io.quorate.cluster.ClusterConfig;
 import io.quorate.cluster.ConfigKeys;
 import io.quorate.cluster.HostPort;
 import io.quorate.cluster.JoinMode;
-import io.quorate.cluster.impl.autopilot.AnnouncedRole;
-import io.quorate.cluster.impl.autopilot.AutopilotSettings;
+import io.quorate.cluster.impl.bootstrap.BootstrapProposal;
 import io.quorate.cluster.impl.consensus.ConsensusSettings;
-import io.quorate.cluster.impl.delivery.DeliverySettings;
 import io.quorate.cluster.impl.discovery.DiscoverySettings;
-import io.quorate.cluster.impl.founding.Charter;
 import io.quorate.cluster.impl.handlers.HandlerRegistry;
 import io.quorate.cluster.impl.membership.AnnouncedNumber;
 import io.quorate.cluster.impl.membership.MembershipSettings;
 import io.quorate.cluster.impl.membership.NodeInfo;
+import io.quorate.cluster.impl.reconfiguration.autopilot.AnnouncedRole;
+import io.quorate.cluster.impl.reconfiguration.autopilot.AutopilotSettings;
 import io.quorate.cluster.impl.state.ApplierSettings;
 import io.quorate.cluster.impl.state.Tables;
 import io.quorate.cluster.impl.topics.TopicLimits;
+import io.quorate.cluster.impl.topics.delivery.DeliverySettings;
 import io.quorate.cluster.impl.writes.BatchSettings;
-import io.quorate.cluster.impl.writes.OriginSettings;
+import io.quorate.cluster.impl.writes.WriteSettings;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
@@ -80,7 +80,7 @@ record PartSettings(ClusterConfig config, Identity identity, Faults faults) {
    *
    * @param accepted the charter that this node has accepted
    */
-  ConsensusSettings consensus(Optional<Charter> accepted) {
+  ConsensusSettings consensus(Optional<BootstrapProposal> accepted) {
     Duration callTimeout = config.get(ConfigKeys.WRITE_TIMEOUT);
     return new ConsensusSettings(
         config.get(ConfigKeys.NODE_ID),
@@ -100,8 +100,8 @@ record PartSettings(ClusterConfig config, Identity identity, Faults faults) {
         faults.engineReads());
   }
 
-  OriginSettings origin() {
-    return new OriginSettings(
+  WriteSettings origin() {
+    return new WriteSettings(
         config.get(ConfigKeys.NODE_ID),
         config.get(ConfigKeys.WRITE_QUEUE_COMMANDS),
         config.get(ConfigKeys.WRITE_QUEUE_BYTES),

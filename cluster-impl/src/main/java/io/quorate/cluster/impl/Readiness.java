@@ -5,7 +5,7 @@
 package io.quorate.cluster.impl;
 
 import io.quorate.cluster.impl.events.EventBus;
-import io.quorate.cluster.impl.writes.Route;
+import io.quorate.cluster.impl.rpc.Route;
 import java.util.concurrent.CompletableFuture;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

@@ -17,8 +17,8 @@ import io.quorate.cluster.impl.state.HaltSwitch;
 import io.quorate.cluster.impl.state.ReplicatedState;
 import io.quorate.cluster.impl.telemetry.NodeCounters;
 import io.quorate.cluster.impl.threads.Deadlines;
+import io.quorate.cluster.impl.writes.CompletionGate;
 import io.quorate.cluster.impl.writes.Completions;
-import io.quorate.cluster.impl.writes.HandOut;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -45,7 +45,7 @@ final class Reads implements LinearizableReads.Runner {
       Supplier<CompletableFuture<Long>> barrier,
       HaltSwitch halt,
       Completions completions,
-      HandOut handOut,
+      CompletionGate handOut,
       ExecutorService concurrent,
       ScheduledExecutorService scheduler,
       NodeCounters counters) {

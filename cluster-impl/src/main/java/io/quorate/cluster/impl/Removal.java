@@ -6,10 +6,10 @@ package io.quorate.cluster.impl;
 
 import io.quorate.cluster.ClusterException.Code;
 import io.quorate.cluster.ConfigKeys;
-import io.quorate.cluster.impl.autopilot.AnnouncedRole;
 import io.quorate.cluster.impl.consensus.RaftView;
+import io.quorate.cluster.impl.reconfiguration.autopilot.AnnouncedRole;
+import io.quorate.cluster.impl.rpc.Route;
 import io.quorate.cluster.impl.state.ReplicatedState;
-import io.quorate.cluster.impl.writes.Route;
 import io.quorate.cluster.spi.LogCode;
 import java.util.Set;
 import java.util.concurrent.CompletionException;

@@ -6,9 +6,9 @@ package io.quorate.cluster.impl;
 
 import io.quorate.cluster.ConfigKeys;
 import io.quorate.cluster.impl.consensus.RaftView;
-import io.quorate.cluster.impl.delivery.NodeSubscriptions;
 import io.quorate.cluster.impl.state.Tables;
 import io.quorate.cluster.impl.topics.TopicCommand;
+import io.quorate.cluster.impl.topics.delivery.NodeSubscriptions;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;

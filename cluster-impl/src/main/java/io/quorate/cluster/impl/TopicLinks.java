@@ -4,13 +4,13 @@
  */
 package io.quorate.cluster.impl;
 
-import io.quorate.cluster.impl.delivery.LeaderLink;
+import io.quorate.cluster.impl.rpc.CallKind;
+import io.quorate.cluster.impl.rpc.Links;
+import io.quorate.cluster.impl.rpc.Route;
 import io.quorate.cluster.impl.state.SystemCommand;
 import io.quorate.cluster.impl.topics.TopicCommand;
+import io.quorate.cluster.impl.topics.delivery.LeaderLink;
 import io.quorate.cluster.impl.writes.Batcher;
-import io.quorate.cluster.impl.writes.CallKind;
-import io.quorate.cluster.impl.writes.Links;
-import io.quorate.cluster.impl.writes.Route;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 

@@ -11,7 +11,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import io.quorate.cluster.Cluster;
 import io.quorate.cluster.RaftRole;
-import io.quorate.cluster.impl.writes.CallKind;
+import io.quorate.cluster.impl.rpc.CallKind;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;

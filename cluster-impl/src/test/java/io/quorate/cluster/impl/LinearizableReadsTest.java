@@ -7,7 +7,7 @@ package io.quorate.cluster.impl;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.quorate.cluster.ClusterException;
-import io.quorate.cluster.impl.writes.HandOut;
+import io.quorate.cluster.impl.writes.CompletionGate;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -39,7 +39,7 @@ class LinearizableReadsTest {
       CompletableFuture<Long> barrier = new CompletableFuture<>();
       Indexes indexes = new Indexes();
       LinearizableReads reads =
-          new LinearizableReads(() -> barrier, indexes, new HandOut(scheduler), scheduler);
+          new LinearizableReads(() -> barrier, indexes, new CompletionGate(scheduler), scheduler);
       reads.add(new PendingRead(null, new byte[0], Duration.ofMinutes(1)));
       assertEquals(List.of(), indexes.seen);
       barrier.complete(42L);

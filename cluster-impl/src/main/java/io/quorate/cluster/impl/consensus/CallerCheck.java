@@ -173,7 +173,7 @@ final class CallerCheck implements ServerInterceptor {
         super.onMessage(message);
         return;
       }
-      Addressee.release(call.getMethodDescriptor(), message);
+      RecipientCheck.release(call.getMethodDescriptor(), message);
       if (!refused) {
         refused = true;
         call.close(refusal.orElseThrow(), new Metadata());

@@ -4,7 +4,7 @@
  */
 package io.quorate.cluster.impl.consensus;
 
-import io.quorate.cluster.impl.telemetry.ConnectionFigures;
+import io.quorate.cluster.impl.telemetry.ConnectionStats;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -68,7 +68,7 @@ public interface Consensus extends AutoCloseable {
   void look(Predicate<Peer> seen);
 
   /** What was done with the connections of such calls. */
-  ConnectionFigures connections();
+  ConnectionStats connections();
 
   /**
    * Adds a node as voter or listener, replacing an older incarnation of it, or makes a listener

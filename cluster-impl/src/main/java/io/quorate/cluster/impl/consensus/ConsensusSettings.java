@@ -30,7 +30,7 @@ public record ConsensusSettings(
     String nodeId,
     String incarnation,
     Optional<UUID> clusterId,
-    Optional<FirstVoters> firstVoters,
+    Optional<InitialConfiguration> firstVoters,
     Path groups,
     HostPort bind,
     Duration electionTimeoutMin,

@@ -55,7 +55,7 @@ final class EngineServer {
       throws IOException {
     this.threads = new EngineThreads(peerId.toString(), listener, this::isEnding);
     Path groups = settings.groups();
-    TornTail.cut(groups, groups.resolveSibling("removed"));
+    TornLogRepair.cut(groups, groups.resolveSibling("removed"));
     for (Path group : GroupFiles.all(groups)) {
       ReceivedSnapshots.tidy(group);
       LostVotes.replace(group);
@@ -74,7 +74,7 @@ final class EngineServer {
   }
 
   private static @Nullable RaftGroup unwritten(ConsensusSettings settings) throws IOException {
-    Optional<FirstVoters> first = settings.firstVoters();
+    Optional<InitialConfiguration> first = settings.firstVoters();
     return first.isEmpty() ? null : first.get().unwritten(settings.groups()).orElse(null);
   }
 
@@ -105,7 +105,7 @@ final class EngineServer {
       LOG.warn("{}: the log is still being closed, and its files are in use", id);
     }
     try {
-      Stragglers.endCacheEviction(id, STRAGGLERS);
+      RatisThreadCleanup.endCacheEviction(id, STRAGGLERS);
       server.close();
     } catch (IOException e) {
       LOG.warn("{}: the log did not close cleanly", id, e);
@@ -117,6 +117,6 @@ final class EngineServer {
         Thread.currentThread().interrupt();
       }
     }
-    Stragglers.end(id, STRAGGLERS);
+    RatisThreadCleanup.end(id, STRAGGLERS);
   }
 }

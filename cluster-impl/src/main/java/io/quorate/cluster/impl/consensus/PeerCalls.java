@@ -4,7 +4,7 @@
  */
 package io.quorate.cluster.impl.consensus;
 
-import io.quorate.cluster.impl.telemetry.ConnectionFigures;
+import io.quorate.cluster.impl.telemetry.ConnectionStats;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -86,7 +86,7 @@ final class PeerCalls implements AutoCloseable {
   /**
    * Makes a server without a group ready to receive the group's log; blocks. A listener is told its
    * role: it would take itself for a follower until it has looked at the configuration, and a busy
-   * one would stand for election first, which ends it (see {@link FollowedRole}).
+   * one would stand for election first, which ends it (see {@link RatisRoleWorkaround}).
    */
   void addGroup(RaftGroupId group, Peer peer) throws IOException {
     RaftPeerId id = know(group, peer);
@@ -139,7 +139,7 @@ final class PeerCalls implements AutoCloseable {
   }
 
   /** What was done with connections so far. */
-  ConnectionFigures connections() {
+  ConnectionStats connections() {
     return connections.figures();
   }
 

@@ -4,7 +4,7 @@
  */
 package io.quorate.cluster.impl.consensus;
 
-import io.quorate.cluster.impl.telemetry.ConnectionFigures;
+import io.quorate.cluster.impl.telemetry.ConnectionStats;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
@@ -77,7 +77,7 @@ final class PeerConnections {
     return known;
   }
 
-  ConnectionFigures figures() {
-    return new ConnectionFigures(dials.sum(), reuses.sum(), evictions.sum(), open.size());
+  ConnectionStats figures() {
+    return new ConnectionStats(dials.sum(), reuses.sum(), evictions.sum(), open.size());
   }
 }

@@ -62,7 +62,7 @@ final class PeerSecurity implements GrpcServices.Customizer {
     tls.ifPresent(
         found -> builder.protocolNegotiator(new WatchedHandshakes(found, context(found))));
     // The last one is asked first.
-    return builder.intercept(new Addressee(self)).intercept(new CallerCheck(tls));
+    return builder.intercept(new RecipientCheck(self)).intercept(new CallerCheck(tls));
   }
 
   private static SslContext context(Tls tls) {

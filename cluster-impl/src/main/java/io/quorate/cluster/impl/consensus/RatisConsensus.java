@@ -7,7 +7,7 @@ package io.quorate.cluster.impl.consensus;
 import io.quorate.cluster.ClusterException.Code;
 import io.quorate.cluster.ClusterStartException;
 import io.quorate.cluster.impl.security.Tls;
-import io.quorate.cluster.impl.telemetry.ConnectionFigures;
+import io.quorate.cluster.impl.telemetry.ConnectionStats;
 import io.quorate.cluster.impl.threads.Threads;
 import java.io.IOException;
 import java.time.Duration;
@@ -85,7 +85,7 @@ public final class RatisConsensus implements Consensus {
       ConsensusListener listener,
       Threads threads,
       Optional<Tls> tls) {
-    Guest.behave();
+    RatisProcessGuard.behave();
     this.settings = settings;
     this.claim = new AtomicReference<>(settings.clusterId().orElse(null));
     this.addresses = addresses;
@@ -209,8 +209,8 @@ public final class RatisConsensus implements Consensus {
       return RaftView.NONE;
     }
     boolean unused = ownVote.isSettled(now.division());
-    if (FollowedRole.differs(now.division())) {
-      blocking.execute(() -> FollowedRole.correct(now.division()));
+    if (RatisRoleWorkaround.differs(now.division())) {
+      blocking.execute(() -> RatisRoleWorkaround.correct(now.division()));
     }
     return Views.of(now.id(), now.division(), consumer.applied());
   }
@@ -223,7 +223,7 @@ public final class RatisConsensus implements Consensus {
 
   @Override
   public void form(UUID clusterId, List<Peer> voters) {
-    RaftGroup formed = new FirstVoters(clusterId, voters).group();
+    RaftGroup formed = new InitialConfiguration(clusterId, voters).group();
     try {
       // Not formatted: an attempt that failed may have left an empty directory.
       RaftClientReply reply =
@@ -326,7 +326,7 @@ public final class RatisConsensus implements Consensus {
   }
 
   @Override
-  public ConnectionFigures connections() {
+  public ConnectionStats connections() {
     return calls.connections();
   }
 
@@ -363,7 +363,7 @@ public final class RatisConsensus implements Consensus {
   @Override
   public Optional<Duration> sinceAnswer(Peer peer) {
     return !closed && server().getFactory() instanceof TrackedGrpc.Factory factory
-        ? factory.appender(RaftPeerId.valueOf(peer.id())).flatMap(PromptAppender::sinceAnswer)
+        ? factory.appender(RaftPeerId.valueOf(peer.id())).flatMap(EagerCommitAppender::sinceAnswer)
         : Optional.empty();
   }
 

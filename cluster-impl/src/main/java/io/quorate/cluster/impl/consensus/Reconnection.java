@@ -70,7 +70,7 @@ final class Reconnection {
   /** For a leader to do now and then, by one thread: whom membership sees should answer. */
   void look(Collection<RaftPeerId> peers, Predicate<RaftPeerId> seen) {
     for (RaftPeerId peer : peers) {
-      Optional<PromptAppender> appender = appender(peer);
+      Optional<EagerCommitAppender> appender = appender(peer);
       if (appender.isEmpty()) {
         silentSince.remove(peer);
       } else if (appender.get().wantsConnection(seen.test(peer))) {
@@ -112,7 +112,7 @@ final class Reconnection {
     return !peer.equals(server.get().getId());
   }
 
-  private Optional<PromptAppender> appender(RaftPeerId peer) {
+  private Optional<EagerCommitAppender> appender(RaftPeerId peer) {
     return server.get().getFactory() instanceof TrackedGrpc.Factory factory
         ? factory.appender(peer)
         : Optional.empty();

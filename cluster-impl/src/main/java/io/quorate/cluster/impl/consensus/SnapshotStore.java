@@ -110,7 +110,7 @@ final class SnapshotStore {
         .handle(
             (loaded, failure) -> {
               close(in);
-              if (failure instanceof UnfitNodeException unfit) {
+              if (failure instanceof IncompatibleNodeException unfit) {
                 throw unfit;
               }
               if (failure != null) {

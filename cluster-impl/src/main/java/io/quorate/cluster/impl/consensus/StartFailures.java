@@ -6,7 +6,7 @@ package io.quorate.cluster.impl.consensus;
 
 import io.quorate.cluster.ClusterStartException;
 import io.quorate.cluster.HostPort;
-import io.quorate.cluster.impl.logging.BindFailures;
+import io.quorate.cluster.impl.telemetry.logging.BindFailures;
 import io.quorate.cluster.spi.LogCode;
 import java.io.FileNotFoundException;
 import java.io.IOException;
@@ -63,7 +63,7 @@ final class StartFailures {
                   : "); use an address of this machine"),
           e);
     }
-    if (root instanceof UnfitNodeException) {
+    if (root instanceof IncompatibleNodeException) {
       return new ClusterStartException(String.valueOf(root.getMessage()), e);
     }
     String opened =

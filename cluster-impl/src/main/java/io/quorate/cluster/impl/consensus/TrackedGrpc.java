@@ -35,7 +35,7 @@ public final class TrackedGrpc implements RpcType {
 
   /** Makes the engine's appenders and remembers the latest for each follower. */
   static final class Factory extends GrpcFactory {
-    private final Map<RaftPeerId, PromptAppender> appenders = new ConcurrentHashMap<>();
+    private final Map<RaftPeerId, EagerCommitAppender> appenders = new ConcurrentHashMap<>();
 
     Factory(Parameters parameters) {
       super(parameters);
@@ -44,7 +44,7 @@ public final class TrackedGrpc implements RpcType {
     @Override
     public LogAppender newLogAppender(
         RaftServer.Division server, LeaderState state, FollowerInfo follower) {
-      PromptAppender appender = new PromptAppender(server, state, follower);
+      EagerCommitAppender appender = new EagerCommitAppender(server, state, follower);
       appenders.put(follower.getId(), appender);
       return appender;
     }
@@ -56,9 +56,9 @@ public final class TrackedGrpc implements RpcType {
     void settleNewcomers(RaftConfiguration configuration) {
       if (configuration.getPreviousPeers().isEmpty()) {
         appenders.values().stream()
-            .filter(PromptAppender::isNewcomer)
+            .filter(EagerCommitAppender::isNewcomer)
             .filter(appender -> contains(configuration, appender.getFollowerId()))
-            .forEach(PromptAppender::settle);
+            .forEach(EagerCommitAppender::settle);
       }
     }
 
@@ -68,14 +68,14 @@ public final class TrackedGrpc implements RpcType {
     }
 
     /** What appends to a follower now; none if this node does not lead it. */
-    Optional<PromptAppender> appender(RaftPeerId follower) {
-      return Optional.ofNullable(appenders.get(follower)).filter(PromptAppender::isRunning);
+    Optional<EagerCommitAppender> appender(RaftPeerId follower) {
+      return Optional.ofNullable(appenders.get(follower)).filter(EagerCommitAppender::isRunning);
     }
 
     /** Tells each follower that does not know it yet what is committed. */
     void announceCommit() {
       appenders.values().removeIf(appender -> !appender.isRunning());
-      appenders.values().forEach(PromptAppender::announceCommit);
+      appenders.values().forEach(EagerCommitAppender::announceCommit);
     }
   }
 }

@@ -130,10 +130,10 @@ public final class Discovery implements AutoCloseable {
   }
 
   /** What each kind has done so far. */
-  public Collection<KindFigures> figures() {
-    Map<String, KindFigures> byKind = new LinkedHashMap<>();
+  public Collection<SourceStats> figures() {
+    Map<String, SourceStats> byKind = new LinkedHashMap<>();
     watches.forEach(
-        watch -> byKind.merge(watch.figures().kind(), watch.figures(), KindFigures::plus));
+        watch -> byKind.merge(watch.figures().kind(), watch.figures(), SourceStats::plus));
     return byKind.values();
   }
 

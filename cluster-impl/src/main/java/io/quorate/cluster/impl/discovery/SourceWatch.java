@@ -265,8 +265,8 @@ final class SourceWatch {
     return named.fixed();
   }
 
-  KindFigures figures() {
-    return new KindFigures(named.kind(), ended.sum(), failures.sum(), state.addresses().size());
+  SourceStats figures() {
+    return new SourceStats(named.kind(), ended.sum(), failures.sum(), state.addresses().size());
   }
 
   /** What is wrong now, if anything is. */

@@ -6,7 +6,7 @@ package io.quorate.cluster.impl.handlers;
 
 import io.quorate.cluster.DefinitionException;
 import io.quorate.cluster.impl.format.OperationKey;
-import io.quorate.cluster.impl.shapes.OperationShape;
+import io.quorate.cluster.impl.handlers.shapes.OperationShape;
 import io.quorate.cluster.spi.CallScope;
 import io.quorate.cluster.spi.HandlerDefinition;
 import io.quorate.cluster.spi.OperationDefinition;

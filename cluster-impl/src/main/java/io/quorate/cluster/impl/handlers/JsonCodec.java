@@ -4,7 +4,7 @@
  */
 package io.quorate.cluster.impl.handlers;
 
-import io.quorate.cluster.impl.shapes.ExactJson;
+import io.quorate.cluster.impl.handlers.shapes.ExactJson;
 import io.quorate.cluster.spi.PayloadCodec;
 import jakarta.json.bind.Jsonb;
 import jakarta.json.bind.JsonbBuilder;

@@ -4,7 +4,7 @@
  */
 package io.quorate.cluster.impl.handlers;
 
-import io.quorate.cluster.impl.shapes.JsonAnnotations;
+import io.quorate.cluster.impl.handlers.shapes.JsonAnnotations;
 import java.lang.reflect.Executable;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;

@@ -4,10 +4,10 @@
  */
 package io.quorate.cluster.impl.management;
 
-import io.quorate.cluster.impl.autopilot.Plan;
-import io.quorate.cluster.impl.autopilot.ServerFacts;
-import io.quorate.cluster.impl.autopilot.ServerReport;
-import io.quorate.cluster.impl.autopilot.Step;
+import io.quorate.cluster.impl.reconfiguration.autopilot.Plan;
+import io.quorate.cluster.impl.reconfiguration.autopilot.ServerFacts;
+import io.quorate.cluster.impl.reconfiguration.autopilot.ServerReport;
+import io.quorate.cluster.impl.reconfiguration.autopilot.Step;
 import java.util.LinkedHashMap;
 import java.util.Map;
 

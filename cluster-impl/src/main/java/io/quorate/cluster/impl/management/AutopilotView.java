@@ -4,7 +4,7 @@
  */
 package io.quorate.cluster.impl.management;
 
-import io.quorate.cluster.impl.autopilot.Plan;
+import io.quorate.cluster.impl.reconfiguration.autopilot.Plan;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 

@@ -20,17 +20,21 @@ public final class Dispatcher {
   private static final Set<String> UTF_8 = caseless("utf-8", "utf8", "us-ascii");
 
   private final Routes routes;
-  private final Problems problems;
+  private final ErrorMapper problems;
   private final Json json;
   private final Semaphore waiting;
-  private final Guard guard;
+  private final RequestAuthorizer guard;
 
   /** Requests that wait for something share the given places. */
   public Dispatcher(
-      ManagementService service, Json json, EventStreams streams, Semaphore waiting, Guard guard) {
+      ManagementService service,
+      Json json,
+      EventStreams streams,
+      Semaphore waiting,
+      RequestAuthorizer guard) {
     this.guard = guard;
     this.routes = new Routes(service, json, streams);
-    this.problems = new Problems(service.nodeId());
+    this.problems = new ErrorMapper(service.nodeId());
     this.json = json;
     this.waiting = waiting;
   }

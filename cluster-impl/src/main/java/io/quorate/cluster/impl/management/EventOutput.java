@@ -7,7 +7,7 @@ package io.quorate.cluster.impl.management;
 import io.quorate.cluster.TopicGap;
 import io.quorate.cluster.TopicHeaders;
 import io.quorate.cluster.TopicMessage;
-import io.quorate.cluster.impl.delivery.TopicDelivery;
+import io.quorate.cluster.impl.topics.delivery.TopicDelivery;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.ByteBuffer;

@@ -7,8 +7,8 @@ package io.quorate.cluster.impl.management;
 import io.quorate.cluster.ClusterException;
 import io.quorate.cluster.ClusterException.Code;
 import io.quorate.cluster.NotCommittedException;
-import io.quorate.cluster.impl.delivery.TopicDelivery;
-import io.quorate.cluster.impl.delivery.TopicFeed;
+import io.quorate.cluster.impl.topics.delivery.TopicDelivery;
+import io.quorate.cluster.impl.topics.delivery.TopicFeed;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.time.Duration;
@@ -39,7 +39,7 @@ final class EventStream implements StreamedAnswer {
   private final String about;
   private final RecentCheck standing;
   private final Json json;
-  private final Problems problems;
+  private final ErrorMapper problems;
   private final Duration heartbeat;
   private final Runnable whenClosed;
   private final CountDownLatch closed = new CountDownLatch(1);
@@ -66,7 +66,7 @@ final class EventStream implements StreamedAnswer {
       String about,
       RecentCheck standing,
       Json json,
-      Problems problems,
+      ErrorMapper problems,
       Duration heartbeat,
       Runnable whenClosed) {
     this.opening = opening;

@@ -21,11 +21,11 @@ public final class EventStreams {
   private final Json json;
   private final Semaphore places;
   private final Duration heartbeat;
-  private final Guard guard;
+  private final RequestAuthorizer guard;
 
   /** Streams of what a node's topics hold. */
   public EventStreams(
-      ManagementService service, Json json, ManagementSettings settings, Guard guard) {
+      ManagementService service, Json json, ManagementSettings settings, RequestAuthorizer guard) {
     this.service = service;
     this.json = json;
     this.places = new Semaphore(settings.maxStreams());
@@ -54,7 +54,7 @@ public final class EventStreams {
             guard.standing(
                 request.certificates(), request.header("authorization").orElse(null), Role.VIEWER),
             json,
-            new Problems(service.nodeId()),
+            new ErrorMapper(service.nodeId()),
             heartbeat,
             places::release);
     try {

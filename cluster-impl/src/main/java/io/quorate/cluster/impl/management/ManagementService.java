@@ -19,15 +19,15 @@ import io.quorate.cluster.ReadResult;
 import io.quorate.cluster.StaleReadException;
 import io.quorate.cluster.TopicPattern;
 import io.quorate.cluster.TopicStatus;
-import io.quorate.cluster.impl.autopilot.Plan;
-import io.quorate.cluster.impl.delivery.DurableSubscribers;
-import io.quorate.cluster.impl.delivery.TopicFeed;
-import io.quorate.cluster.impl.delivery.TopicReader;
 import io.quorate.cluster.impl.format.AbsentPayload;
+import io.quorate.cluster.impl.reconfiguration.autopilot.Plan;
 import io.quorate.cluster.impl.telemetry.Exposition;
 import io.quorate.cluster.impl.telemetry.NodeCounters;
 import io.quorate.cluster.impl.telemetry.PrometheusText;
 import io.quorate.cluster.impl.topics.StartPoint;
+import io.quorate.cluster.impl.topics.delivery.DurableSubscribers;
+import io.quorate.cluster.impl.topics.delivery.TopicFeed;
+import io.quorate.cluster.impl.topics.delivery.TopicReader;
 import io.quorate.cluster.spi.NodeHealth;
 import java.lang.reflect.Type;
 import java.time.Duration;
@@ -209,7 +209,7 @@ public final class ManagementService {
   }
 
   private static boolean refusal(Code code) {
-    return Problems.status(code) == 409 || Problems.status(code) == 404;
+    return ErrorMapper.status(code) == 409 || ErrorMapper.status(code) == 404;
   }
 
   /** The leader's Raft address, if one is known. */

@@ -4,8 +4,8 @@
  */
 package io.quorate.cluster.impl.management;
 
-import io.quorate.cluster.impl.logging.LogLevels;
 import io.quorate.cluster.impl.security.Role;
+import io.quorate.cluster.impl.telemetry.logging.LogLevels;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

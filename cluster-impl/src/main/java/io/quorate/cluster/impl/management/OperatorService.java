@@ -10,7 +10,7 @@ import io.quorate.cluster.ClusterStatus;
 import io.quorate.cluster.Member;
 import io.quorate.cluster.NotCommittedException;
 import io.quorate.cluster.Suffrage;
-import io.quorate.cluster.impl.logging.LogLevels;
+import io.quorate.cluster.impl.telemetry.logging.LogLevels;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.Arrays;

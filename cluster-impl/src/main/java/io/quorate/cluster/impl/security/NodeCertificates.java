@@ -30,13 +30,13 @@ final class NodeCertificates {
   private static final Duration TOLD = Duration.ofMinutes(1);
 
   private final TlsSettings settings;
-  private final Incumbents incumbents;
+  private final ConfiguredPeers incumbents;
   private volatile @Nullable Refusal refusal;
 
   /** Of somebody whom the authority knows, so that a node may be missed. */
   private record Refusal(String text, long nanos) {}
 
-  NodeCertificates(TlsSettings settings, Incumbents incumbents) {
+  NodeCertificates(TlsSettings settings, ConfiguredPeers incumbents) {
     this.settings = settings;
     this.incumbents = incumbents;
   }

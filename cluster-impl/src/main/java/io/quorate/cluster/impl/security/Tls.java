@@ -63,7 +63,7 @@ public final class Tls {
    * @throws BadCredentialsException when they are not such as this node can use
    */
   public Tls(TlsSettings settings, Clock clock) {
-    this(settings, clock, Incumbents.NONE);
+    this(settings, clock, ConfiguredPeers.NONE);
   }
 
   /**
@@ -72,7 +72,7 @@ public final class Tls {
    * @param incumbents who may keep its certificate
    * @throws BadCredentialsException when they are not such as this node can use
    */
-  public Tls(TlsSettings settings, Clock clock, Incumbents incumbents) {
+  public Tls(TlsSettings settings, Clock clock, ConfiguredPeers incumbents) {
     this.settings = settings;
     this.clock = clock;
     this.nodes = new NodeCertificates(settings, incumbents);

@@ -5,8 +5,8 @@
 package io.quorate.cluster.impl.state;
 
 import io.quorate.cluster.PayloadTooLargeException;
+import io.quorate.cluster.impl.consensus.IncompatibleNodeException;
 import io.quorate.cluster.impl.consensus.LogPosition;
-import io.quorate.cluster.impl.consensus.UnfitNodeException;
 import io.quorate.cluster.impl.format.CorruptFrameException;
 import io.quorate.cluster.impl.format.LogFrameReader;
 import io.quorate.cluster.impl.format.NamedPayload;
@@ -18,8 +18,8 @@ import io.quorate.cluster.impl.handlers.BoundOperation;
 import io.quorate.cluster.impl.handlers.Failures;
 import io.quorate.cluster.impl.handlers.HandlerRegistry;
 import io.quorate.cluster.impl.handlers.LogContext;
-import io.quorate.cluster.impl.sessions.Session;
-import io.quorate.cluster.impl.sessions.SessionTable;
+import io.quorate.cluster.impl.state.sessions.Session;
+import io.quorate.cluster.impl.state.sessions.SessionTable;
 import io.quorate.cluster.impl.telemetry.NodeCounters;
 import io.quorate.cluster.impl.topics.TopicCommand;
 import io.quorate.cluster.spi.LogCode;
@@ -154,7 +154,7 @@ final class FrameApplier {
     }
     BoundOperation operation = handlers.operation(key);
     if (operation == null) {
-      throw new UnfitNodeException(
+      throw new IncompatibleNodeException(
           HandlerRegistry.label(key)
               + " is enabled in this cluster, and this node has no such operation with codec "
               + key.codec()

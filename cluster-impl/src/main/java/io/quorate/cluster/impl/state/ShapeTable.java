@@ -4,11 +4,11 @@
  */
 package io.quorate.cluster.impl.state;
 
-import io.quorate.cluster.impl.consensus.UnfitNodeException;
+import io.quorate.cluster.impl.consensus.IncompatibleNodeException;
 import io.quorate.cluster.impl.format.OperationKey;
 import io.quorate.cluster.impl.handlers.HandlerRegistry;
-import io.quorate.cluster.impl.shapes.EarlierPayload;
-import io.quorate.cluster.impl.shapes.OperationShape;
+import io.quorate.cluster.impl.handlers.shapes.EarlierPayload;
+import io.quorate.cluster.impl.handlers.shapes.OperationShape;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
@@ -74,7 +74,7 @@ public final class ShapeTable {
         .shapeProblem(shapes)
         .ifPresent(
             problem -> {
-              throw new UnfitNodeException(problem);
+              throw new IncompatibleNodeException(problem);
             });
     Map<String, EarlierPayload> found = new HashMap<>();
     handlers

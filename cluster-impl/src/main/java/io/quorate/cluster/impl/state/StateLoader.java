@@ -4,7 +4,7 @@
  */
 package io.quorate.cluster.impl.state;
 
-import io.quorate.cluster.impl.consensus.UnfitNodeException;
+import io.quorate.cluster.impl.consensus.IncompatibleNodeException;
 import io.quorate.cluster.impl.format.SnapshotReader;
 import io.quorate.cluster.impl.handlers.HandlerRegistry;
 import io.quorate.cluster.spi.SnapshotTarget;
@@ -30,7 +30,7 @@ final class StateLoader {
         section = reader.next()) {
       try (InputStream body = section.get().body()) {
         load(section.get(), body);
-      } catch (UnfitNodeException e) {
+      } catch (IncompatibleNodeException e) {
         while (reader.next().isPresent()) {
           // Damage, which the checksums tell, looks like this too.
         }
@@ -44,7 +44,7 @@ final class StateLoader {
     String name = section.name();
     Optional<String> objection = SnapshotSections.objection(name, section.version());
     if (objection.isPresent()) {
-      throw new UnfitNodeException(objection.get() + "; upgrade this node");
+      throw new IncompatibleNodeException(objection.get() + "; upgrade this node");
     }
     if (name.startsWith(StateSnapshot.HANDLER)) {
       target(name.substring(StateSnapshot.HANDLER.length())).load(body, section.version());
@@ -69,7 +69,7 @@ final class StateLoader {
         .flatMap(definition -> definition.target())
         .orElseThrow(
             () ->
-                new UnfitNodeException(
+                new IncompatibleNodeException(
                     "the snapshot has state of handler \""
                         + handler
                         + "\", and this node has no such handler; start it with the handlers of"

@@ -6,7 +6,7 @@ package io.quorate.cluster.impl.state;
 
 import io.quorate.cluster.impl.format.OperationKey;
 import io.quorate.cluster.impl.handlers.HandlerRegistry;
-import io.quorate.cluster.impl.shapes.OperationShape;
+import io.quorate.cluster.impl.handlers.shapes.OperationShape;
 import io.quorate.cluster.impl.topics.TopicCommand;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;

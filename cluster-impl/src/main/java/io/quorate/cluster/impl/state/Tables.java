@@ -4,11 +4,11 @@
  */
 package io.quorate.cluster.impl.state;
 
-import io.quorate.cluster.impl.consensus.UnfitNodeException;
+import io.quorate.cluster.impl.consensus.IncompatibleNodeException;
 import io.quorate.cluster.impl.format.Outcome;
 import io.quorate.cluster.impl.handlers.HandlerRegistry;
-import io.quorate.cluster.impl.sessions.SessionTable;
-import io.quorate.cluster.impl.shapes.OperationShape;
+import io.quorate.cluster.impl.handlers.shapes.OperationShape;
+import io.quorate.cluster.impl.state.sessions.SessionTable;
 import io.quorate.cluster.impl.topics.TopicTable;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
@@ -112,7 +112,7 @@ public final class Tables {
   void requireKnown(HandlerRegistry handlers) {
     for (String label : operations.enabled()) {
       if (!handlers.replicatedOperations().contains(label)) {
-        throw new UnfitNodeException(
+        throw new IncompatibleNodeException(
             label
                 + " is enabled in this cluster, and this node has no such operation; start it with"
                 + " the handlers of the other nodes");
@@ -138,7 +138,7 @@ public final class Tables {
 
   void raiseFeatureLevel(int level) {
     if (level > MAX_FEATURE_LEVEL) {
-      throw new UnfitNodeException(
+      throw new IncompatibleNodeException(
           "the cluster is at feature level "
               + level
               + ", and this version knows "

@@ -13,8 +13,8 @@ import java.util.function.ToLongFunction;
 final class DiscoveryMetrics {
   private DiscoveryMetrics() {}
 
-  static void addTo(List<Metric> metrics, Figures figures) {
-    for (DiscoveryFigure kind : figures.discovery()) {
+  static void addTo(List<Metric> metrics, MetricsSource figures) {
+    for (DiscoveryStats kind : figures.discovery()) {
       add(
           metrics,
           figures,
@@ -22,7 +22,7 @@ final class DiscoveryMetrics {
           "refreshes_total",
           Metric.Type.COUNTER,
           "Looks for members that have ended, by kind.",
-          DiscoveryFigure::looks);
+          DiscoveryStats::looks);
       add(
           metrics,
           figures,
@@ -30,7 +30,7 @@ final class DiscoveryMetrics {
           "failures_total",
           Metric.Type.COUNTER,
           "Looks for members that have failed, by kind.",
-          DiscoveryFigure::failures);
+          DiscoveryStats::failures);
       add(
           metrics,
           figures,
@@ -38,18 +38,18 @@ final class DiscoveryMetrics {
           "addresses",
           Metric.Type.GAUGE,
           "Addresses where members may be, by the kind that found them.",
-          DiscoveryFigure::addresses);
+          DiscoveryStats::addresses);
     }
   }
 
   private static void add(
       List<Metric> metrics,
-      Figures figures,
+      MetricsSource figures,
       String kind,
       String name,
       Metric.Type type,
       String help,
-      ToLongFunction<DiscoveryFigure> reading) {
+      ToLongFunction<DiscoveryStats> reading) {
     metrics.add(
         new Metric(
             "quorate_discovery_" + name,

@@ -26,7 +26,7 @@ public final class NodeMetrics {
   private NodeMetrics() {}
 
   /** All figures whose value is one number, those of one name side by side. */
-  public static List<Metric> of(NodeCounters counters, Figures figures) {
+  public static List<Metric> of(NodeCounters counters, MetricsSource figures) {
     NodeMetrics all = new NodeMetrics();
     all.membership(counters, figures);
     DiscoveryMetrics.addTo(all.metrics, figures);
@@ -45,7 +45,7 @@ public final class NodeMetrics {
    * Those, and of figures that are distributions the count and the sum: for exports that know
    * numbers only.
    */
-  public static List<Metric> flat(NodeCounters counters, Figures figures) {
+  public static List<Metric> flat(NodeCounters counters, MetricsSource figures) {
     NodeMetrics all = new NodeMetrics();
     all.metrics.addAll(of(counters, figures));
     all.add(
@@ -65,7 +65,7 @@ public final class NodeMetrics {
     return List.copyOf(all.metrics);
   }
 
-  private void membership(NodeCounters counters, Figures figures) {
+  private void membership(NodeCounters counters, MetricsSource figures) {
     gauge("members", "Members of the current view, this node included.", figures::members);
     flag("is_leader", "1 if this node believes to lead.", figures::isLeader);
     flag("leader_known", "1 if this node knows a leader.", figures::leaderKnown);
@@ -88,7 +88,7 @@ public final class NodeMetrics {
     }
   }
 
-  private void log(NodeCounters counters, Figures figures) {
+  private void log(NodeCounters counters, MetricsSource figures) {
     gauge("term", "The current Raft term.", figures::term);
     gauge("commit_index", "The last log index known to be committed.", figures::commitIndex);
     gauge("applied_index", "The last log index applied on this node.", figures::appliedIndex);
@@ -117,7 +117,7 @@ public final class NodeMetrics {
     gauge("sessions", "Sessions kept in replicated state.", figures::sessions);
   }
 
-  private void writes(NodeCounters counters, Figures figures) {
+  private void writes(NodeCounters counters, MetricsSource figures) {
     labelled("writes", "Writes called on this node, by outcome.", "outcome", counters.writes);
     counter("batches", "Batches that have left this node.", counters.batches);
     counter("batch_commands", "Commands in those batches.", counters.batchCommands);
@@ -152,7 +152,7 @@ public final class NodeMetrics {
     }
   }
 
-  private void connections(Figures figures) {
+  private void connections(MetricsSource figures) {
     count(
         "grpc_connections_dials",
         "Connections opened to call other nodes.",

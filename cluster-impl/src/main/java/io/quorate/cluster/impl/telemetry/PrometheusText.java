@@ -33,7 +33,7 @@ public final class PrometheusText {
   private final ExpositionFormatWriter openMetrics = new OpenMetricsTextFormatWriter(false, false);
 
   /** The text of these figures. */
-  public PrometheusText(NodeCounters counters, Figures figures) {
+  public PrometheusText(NodeCounters counters, MetricsSource figures) {
     registry.register(new MetricCollector(() -> NodeMetrics.of(counters, figures)));
     registry.register(
         new HistogramCollector(

@@ -4,7 +4,7 @@
  */
 package io.quorate.cluster.impl.telemetry;
 
-import io.quorate.cluster.impl.telemetry.TopicFigures.Count;
+import io.quorate.cluster.impl.telemetry.TopicStats.Count;
 import io.quorate.cluster.spi.Metric;
 import java.util.List;
 import java.util.Map;
@@ -12,15 +12,15 @@ import java.util.function.DoubleSupplier;
 
 /** Defines the figures of topics. */
 final class TopicMetrics {
-  private final TopicFigures figures;
+  private final TopicStats figures;
   private final List<Metric> metrics;
 
-  private TopicMetrics(TopicFigures figures, List<Metric> metrics) {
+  private TopicMetrics(TopicStats figures, List<Metric> metrics) {
     this.figures = figures;
     this.metrics = metrics;
   }
 
-  static void addTo(List<Metric> metrics, TopicFigures figures) {
+  static void addTo(List<Metric> metrics, TopicStats figures) {
     TopicMetrics all = new TopicMetrics(figures, metrics);
     all.counts("published", Count.PUBLISHED, "Messages published on this node.");
     all.counts(

@@ -5,6 +5,9 @@
 package io.quorate.cluster.impl.writes;
 
 import io.quorate.cluster.impl.consensus.Peer;
+import io.quorate.cluster.impl.rpc.CallKind;
+import io.quorate.cluster.impl.rpc.Links;
+import io.quorate.cluster.impl.rpc.Route;
 import java.nio.ByteBuffer;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;

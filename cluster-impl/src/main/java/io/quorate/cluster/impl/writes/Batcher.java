@@ -8,9 +8,9 @@ import io.quorate.cluster.ClusterException.Code;
 import io.quorate.cluster.impl.consensus.SubmitException;
 import io.quorate.cluster.impl.format.LogFrameWriter;
 import io.quorate.cluster.impl.format.Outcome;
-import io.quorate.cluster.impl.sessions.SessionTable;
 import io.quorate.cluster.impl.state.OutcomeSinks;
 import io.quorate.cluster.impl.state.SystemCommand;
+import io.quorate.cluster.impl.state.sessions.SessionTable;
 import io.quorate.cluster.impl.telemetry.NodeCounters;
 import java.time.InstantSource;
 import java.util.ArrayDeque;
@@ -44,7 +44,7 @@ public final class Batcher {
   private final Executor thread;
   private final NodeCounters counters;
   private final IdleListener idle;
-  private final HandOut handOut;
+  private final CompletionGate handOut;
   private final ReentrantLock lock = new ReentrantLock();
   private final ArrayDeque<QueuedCommand> queue = new ArrayDeque<>();
   private final Map<Long, CompletableFuture<Outcome>> system = new ConcurrentHashMap<>();
@@ -75,7 +75,7 @@ public final class Batcher {
       Executor thread,
       NodeCounters counters,
       IdleListener idle,
-      HandOut handOut) {
+      CompletionGate handOut) {
     this.settings = settings;
     this.submit = submit;
     this.clock = clock;
@@ -313,7 +313,7 @@ public final class Batcher {
     }
   }
 
-  private record SystemTicket(CompletableFuture<Outcome> outcome) implements Ticket {
+  private record SystemTicket(CompletableFuture<Outcome> outcome) implements BatchCallback {
     @Override
     public boolean claim() {
       return !outcome.isDone();

@@ -33,7 +33,7 @@ public final class Completions {
   }
 
   private final Executor threads;
-  private final HandOut handOut;
+  private final CompletionGate handOut;
   private final ScheduledExecutorService scheduler;
   private final Queue<Runnable> queue = new ConcurrentLinkedQueue<>();
   private final AtomicReference<@Nullable Server> serving = new AtomicReference<>();
@@ -44,7 +44,7 @@ public final class Completions {
    *
    * @param scheduler looks after them while some wait
    */
-  public Completions(Executor threads, HandOut handOut, ScheduledExecutorService scheduler) {
+  public Completions(Executor threads, CompletionGate handOut, ScheduledExecutorService scheduler) {
     this.threads = threads;
     this.handOut = handOut;
     this.scheduler = scheduler;

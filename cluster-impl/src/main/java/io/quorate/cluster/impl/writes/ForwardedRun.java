@@ -62,7 +62,7 @@ final class ForwardedRun implements OutcomeSink {
   }
 
   /** One command of a run, as the batcher knows it. */
-  record Place(ForwardedRun run, long sequence) implements Ticket {
+  record Place(ForwardedRun run, long sequence) implements BatchCallback {
     @Override
     public boolean claim() {
       return true;

@@ -11,16 +11,16 @@ import java.util.List;
 /** From the origin into this node's own batcher. */
 final class LocalPath {
   private final Batcher batcher;
-  private final OriginSession session;
-  private final WriteOrigin origin;
+  private final ClientSession session;
+  private final WriteClient origin;
 
-  LocalPath(Batcher batcher, OriginSession session, WriteOrigin origin) {
+  LocalPath(Batcher batcher, ClientSession session, WriteClient origin) {
     this.batcher = batcher;
     this.session = session;
     this.origin = origin;
   }
 
-  void send(List<Attempt> attempts) {
+  void send(List<SendAttempt> attempts) {
     if (attempts.size() == 1) {
       batcher.offer(queued(attempts.get(0)));
       return;
@@ -30,7 +30,7 @@ final class LocalPath {
     batcher.offer(queued);
   }
 
-  private QueuedCommand queued(Attempt attempt) {
+  private QueuedCommand queued(SendAttempt attempt) {
     PendingCommand command = attempt.command();
     return new QueuedCommand(
         new Bound(attempt.session(), session),
@@ -43,19 +43,19 @@ final class LocalPath {
   }
 
   /** The session in which the command was numbered, whatever the present one is. */
-  private record Bound(long id, OriginSession session) implements SessionHandle {
+  private record Bound(long id, ClientSession session) implements SessionHandle {
     @Override
     public long acknowledgedBelow() {
       return session.acknowledgedBelow();
     }
   }
 
-  private static final class OriginTicket implements Ticket {
-    private final WriteOrigin origin;
-    private final Attempt attempt;
+  private static final class OriginTicket implements BatchCallback {
+    private final WriteClient origin;
+    private final SendAttempt attempt;
     private boolean claimed;
 
-    OriginTicket(WriteOrigin origin, Attempt attempt) {
+    OriginTicket(WriteClient origin, SendAttempt attempt) {
       this.origin = origin;
       this.attempt = attempt;
     }

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A command from its acceptance on this node to its end. All but {@link #future} is guarded by the
- * lock of its {@link WriteOrigin}.
+ * lock of its {@link WriteClient}.
  */
 final class PendingCommand {
   final OperationKey key;

@@ -17,4 +17,4 @@ record QueuedCommand(
     @Nullable String caller,
     @Nullable TraceContext trace,
     byte[] payload,
-    Ticket ticket) {}
+    BatchCallback ticket) {}

@@ -7,6 +7,9 @@ package io.quorate.cluster.impl.writes;
 import io.quorate.cluster.ClusterException.Code;
 import io.quorate.cluster.impl.consensus.Peer;
 import io.quorate.cluster.impl.format.LogFrameWriter;
+import io.quorate.cluster.impl.rpc.CallKind;
+import io.quorate.cluster.impl.rpc.Links;
+import io.quorate.cluster.impl.rpc.Refusal;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,19 +20,19 @@ import java.util.concurrent.CompletionException;
  * a further one leaves beside it only when it is full.
  */
 final class RemotePath {
-  private final OriginSettings settings;
+  private final WriteSettings settings;
   private final Links links;
-  private final OriginSession session;
-  private final WriteOrigin origin;
-  private final HandOut handOut;
+  private final ClientSession session;
+  private final WriteClient origin;
+  private final CompletionGate handOut;
   private int inFlight;
 
   RemotePath(
-      OriginSettings settings,
+      WriteSettings settings,
       Links links,
-      OriginSession session,
-      WriteOrigin origin,
-      HandOut handOut) {
+      ClientSession session,
+      WriteClient origin,
+      CompletionGate handOut) {
     this.settings = settings;
     this.links = links;
     this.session = session;
@@ -62,12 +65,12 @@ final class RemotePath {
     inFlight = 0;
   }
 
-  void send(Peer leader, List<Attempt> attempts) {
+  void send(Peer leader, List<SendAttempt> attempts) {
     long epoch = attempts.get(0).epoch();
-    List<Attempt> sent = new ArrayList<>(attempts.size());
+    List<SendAttempt> sent = new ArrayList<>(attempts.size());
     LogFrameWriter writer = new LogFrameWriter();
     writer.begin(0);
-    for (Attempt attempt : attempts) {
+    for (SendAttempt attempt : attempts) {
       if (origin.claim(attempt)) {
         sent.add(attempt);
         PendingCommand command = attempt.command();
@@ -103,7 +106,7 @@ final class RemotePath {
     inFlight--;
   }
 
-  private void answered(List<Attempt> sent, byte[] reply) {
+  private void answered(List<SendAttempt> sent, byte[] reply) {
     WriteReply.Answer[] answers;
     try {
       answers = WriteReply.decode(reply, sent.size());
@@ -114,7 +117,7 @@ final class RemotePath {
     origin.answered(sent, answers);
   }
 
-  private void failed(List<Attempt> sent, Throwable failure) {
+  private void failed(List<SendAttempt> sent, Throwable failure) {
     Throwable cause =
         failure instanceof CompletionException && failure.getCause() != null
             ? failure.getCause()

@@ -36,8 +36,8 @@ final class UnsentCommands {
   }
 
   /** Takes the first ones for an attempt each, bounded in number and bytes, but at least one. */
-  List<Attempt> take(int most, long mostBytes, long session, long epoch) {
-    List<Attempt> taken = new ArrayList<>(Math.min(most, commands.size()));
+  List<SendAttempt> take(int most, long mostBytes, long session, long epoch) {
+    List<SendAttempt> taken = new ArrayList<>(Math.min(most, commands.size()));
     long bytes = 0;
     int looked = 0;
     for (; looked < commands.size() && taken.size() < most; looked++) {
@@ -55,7 +55,7 @@ final class UnsentCommands {
         // One that may be in the log under an older session must never get another number.
         command.session = session;
       }
-      taken.add(new Attempt(command, command.session, command.sequence, epoch));
+      taken.add(new SendAttempt(command, command.session, command.sequence, epoch));
     }
     commands.subList(0, looked).clear();
     return taken;

@@ -6,6 +6,7 @@ package io.quorate.cluster.impl.writes;
 
 import io.quorate.cluster.ClusterException.Code;
 import io.quorate.cluster.impl.format.Outcome;
+import io.quorate.cluster.impl.rpc.CallKind;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;

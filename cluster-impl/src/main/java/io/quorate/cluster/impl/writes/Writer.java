@@ -11,10 +11,10 @@ import org.jspecify.annotations.Nullable;
 
 /** Accepts replicated writes of this node. Safe for use from any thread. */
 public final class Writer {
-  private final WriteOrigin origin;
+  private final WriteClient origin;
 
   /** A writer into an origin. */
-  public Writer(WriteOrigin origin) {
+  public Writer(WriteClient origin) {
     this.origin = origin;
   }
 

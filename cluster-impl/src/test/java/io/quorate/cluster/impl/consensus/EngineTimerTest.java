@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 class EngineTimerTest {
   @Test
   void timeoutsOfTheEngine_runOnIt() throws Exception {
-    Guest.behave();
+    RatisProcessGuard.behave();
     CompletableFuture<Thread> ran = new CompletableFuture<>();
     TimeoutExecutor.getInstance()
         .onTimeout(

@@ -11,7 +11,7 @@ import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.cluster.impl.consensus.PeerConnections.Connection;
-import io.quorate.cluster.impl.telemetry.ConnectionFigures;
+import io.quorate.cluster.impl.telemetry.ConnectionStats;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicLong;
 import org.apache.ratis.protocol.RaftPeerId;
@@ -61,6 +61,6 @@ class PeerConnectionsTest {
     assertNotSame(first, second);
     assertFalse(connections.dropped(N2, first), "a late failure does not close the newer one");
     assertSame(second, connections.current(N2).orElseThrow());
-    assertEquals(new ConnectionFigures(2, 1, 1, 1), connections.figures());
+    assertEquals(new ConnectionStats(2, 1, 1, 1), connections.figures());
   }
 }

@@ -119,7 +119,7 @@ class DiscoveryTest {
     return told.get(told.size() - 1);
   }
 
-  private KindFigures figures(String kind) {
+  private SourceStats figures(String kind) {
     return discovery.figures().stream()
         .filter(f -> f.kind().equals(kind))
         .findFirst()
@@ -133,7 +133,7 @@ class DiscoveryTest {
     assertEquals(Set.of(at(1), at(2)), last().addresses());
     assertTrue(last().definite());
     assertTrue(discovery.isFixed());
-    assertEquals(new KindFigures("static", 1, 0, 2), figures("static"), "never asked again");
+    assertEquals(new SourceStats("static", 1, 0, 2), figures("static"), "never asked again");
     assertEquals(List.of(), logged);
   }
 

@@ -6,12 +6,12 @@ package io.quorate.cluster.impl.management;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.quorate.cluster.impl.autopilot.AnnouncedRole;
-import io.quorate.cluster.impl.autopilot.Autopilot;
-import io.quorate.cluster.impl.autopilot.AutopilotSettings;
-import io.quorate.cluster.impl.autopilot.Plan;
-import io.quorate.cluster.impl.autopilot.ServerFacts;
-import io.quorate.cluster.impl.autopilot.Standing;
+import io.quorate.cluster.impl.reconfiguration.autopilot.AnnouncedRole;
+import io.quorate.cluster.impl.reconfiguration.autopilot.Autopilot;
+import io.quorate.cluster.impl.reconfiguration.autopilot.AutopilotSettings;
+import io.quorate.cluster.impl.reconfiguration.autopilot.Plan;
+import io.quorate.cluster.impl.reconfiguration.autopilot.ServerFacts;
+import io.quorate.cluster.impl.reconfiguration.autopilot.Standing;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;

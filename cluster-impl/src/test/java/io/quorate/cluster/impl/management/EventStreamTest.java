@@ -26,7 +26,7 @@ class EventStreamTest {
                 "topic orders at node n1",
                 new RecentCheck(() -> false),
                 json,
-                new Problems("n1"),
+                new ErrorMapper("n1"),
                 Duration.ofSeconds(1),
                 () -> {})) {
       stream.open();

@@ -59,7 +59,7 @@ final class Fixture implements AutoCloseable {
             () -> leaderStatus.fetch(),
             statusJson,
             counters,
-            new PrometheusText(counters, new FakeFigures()),
+            new PrometheusText(counters, new FakeMetricsSource()),
             new NodeHealth(cluster, 10_000),
             topics,
             new NoAutopilot(),
@@ -72,8 +72,8 @@ final class Fixture implements AutoCloseable {
   }
 
   /** Asks nobody for anything. */
-  static Guard guard() {
-    return new Guard(access(), new Audit("n1"), AskedNames.ANY);
+  static RequestAuthorizer guard() {
+    return new RequestAuthorizer(access(), new Audit("n1"), HostHeaderCheck.ANY);
   }
 
   private static Access access() {

@@ -184,7 +184,7 @@ class HttpManagementIT {
   @Test
   void whatIsNobodysBusiness_isNotTold() throws Exception {
     String write = "{\"op\":\"break\"}";
-    try (LogLines log = new LogLines(Problems.class.getName())) {
+    try (LogLines log = new LogLines(ErrorMapper.class.getName())) {
       for (boolean later : new boolean[] {true, false}) {
         fixture.cluster.write =
             (op, payload) -> {

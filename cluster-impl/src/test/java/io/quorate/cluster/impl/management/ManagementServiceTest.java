@@ -252,7 +252,7 @@ class ManagementServiceTest {
     expected.put(Code.CANNOT_START, 500);
     expected.put(Code.TIMEOUT, 504);
     for (Code code : Code.values()) {
-      assertEquals(expected.get(code), Problems.status(code), code.name());
+      assertEquals(expected.get(code), ErrorMapper.status(code), code.name());
     }
   }
 

@@ -6,7 +6,7 @@ package io.quorate.cluster.impl.membership;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.quorate.cluster.impl.autopilot.AnnouncedRole;
+import io.quorate.cluster.impl.reconfiguration.autopilot.AnnouncedRole;
 import java.util.OptionalInt;
 import java.util.Set;
 import org.junit.jupiter.api.Test;

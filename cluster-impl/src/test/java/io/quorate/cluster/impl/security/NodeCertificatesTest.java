@@ -29,8 +29,8 @@ class NodeCertificatesTest {
 
   private static NodeCertificates nodes(Optional<String> shared) {
     Path none = Path.of("");
-    Incumbents incumbents =
-        new Incumbents() {
+    ConfiguredPeers incumbents =
+        new ConfiguredPeers() {
           @Override
           public boolean self() {
             return true;

@@ -15,9 +15,9 @@ import io.quorate.cluster.LoadSnapshot;
 import io.quorate.cluster.OnWrite;
 import io.quorate.cluster.SaveSnapshot;
 import io.quorate.cluster.TopicHeaders;
+import io.quorate.cluster.impl.consensus.IncompatibleNodeException;
 import io.quorate.cluster.impl.consensus.LogPosition;
 import io.quorate.cluster.impl.consensus.SnapshotImage;
-import io.quorate.cluster.impl.consensus.UnfitNodeException;
 import io.quorate.cluster.impl.format.LogFrameWriter;
 import io.quorate.cluster.impl.format.OperationKey;
 import io.quorate.cluster.impl.format.Outcome;
@@ -444,7 +444,7 @@ class ReplicatedStateTest {
     byte[] saved = save();
     Replica other =
         new Replica(threads, sinks, true, new HandlerRegistry(List.of(), List.of(), List.of()));
-    UnfitNodeException failure = refusal(UnfitNodeException.class, other, saved);
+    IncompatibleNodeException failure = refusal(IncompatibleNodeException.class, other, saved);
     assertTrue(failure.getMessage().contains("handler \"list\""), failure.getMessage());
   }
 

@@ -11,7 +11,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.cluster.impl.format.Golden;
 import io.quorate.cluster.impl.handlers.HandlerRegistry;
-import io.quorate.cluster.impl.shapes.OperationShape;
+import io.quorate.cluster.impl.handlers.shapes.OperationShape;
 import io.quorate.cluster.spi.HandlerDefinition;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;

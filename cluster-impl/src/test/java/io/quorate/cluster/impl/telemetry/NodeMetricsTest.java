@@ -7,7 +7,7 @@ package io.quorate.cluster.impl.telemetry;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.quorate.cluster.impl.management.FakeFigures;
+import io.quorate.cluster.impl.management.FakeMetricsSource;
 import io.quorate.cluster.spi.Metric;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 /** The figures as numbers, beside the same as text. */
 class NodeMetricsTest {
   private final NodeCounters counters = new NodeCounters();
-  private final FakeFigures figures = new FakeFigures();
+  private final FakeMetricsSource figures = new FakeMetricsSource();
 
   @Test
   void everySampleOfThePort_isAFigureOfTheSameValue_andTheReverse() {

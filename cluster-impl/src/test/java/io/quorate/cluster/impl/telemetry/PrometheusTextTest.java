@@ -11,7 +11,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import io.quorate.cluster.ReadConsistency;
-import io.quorate.cluster.impl.management.FakeFigures;
+import io.quorate.cluster.impl.management.FakeMetricsSource;
 import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -28,7 +28,7 @@ class PrometheusTextTest {
       Pattern.compile("(quorate_[a-z0-9_]+)(\\{[a-z]+=\"[^\"]*\"(,[a-z]+=\"[^\"]*\")*})? (\\S+)");
 
   private final NodeCounters counters = new NodeCounters();
-  private final PrometheusText text = new PrometheusText(counters, new FakeFigures());
+  private final PrometheusText text = new PrometheusText(counters, new FakeMetricsSource());
 
   private List<String> lines() {
     return new String(text.render(Optional.empty()).body(), StandardCharsets.UTF_8)
@@ -161,7 +161,7 @@ class PrometheusTextTest {
     PrometheusText without =
         new PrometheusText(
             counters,
-            new FakeFigures() {
+            new FakeMetricsSource() {
               @Override
               public OptionalDouble snapshotAgeSeconds() {
                 return OptionalDouble.empty();

@@ -26,7 +26,7 @@ class BatcherTest {
   private final List<byte[]> frames = new ArrayList<>();
   private final List<CompletableFuture<Long>> submitted = new ArrayList<>();
   private final HandScheduler scheduler = new HandScheduler();
-  private final HandOut handOut = new HandOut(scheduler);
+  private final CompletionGate handOut = new CompletionGate(scheduler);
   private final Batcher batcher = batcher(4, 10_000, 1);
 
   private Batcher batcher(int commands, int bytes, int inFlight) {
@@ -50,7 +50,7 @@ class BatcherTest {
         handOut);
   }
 
-  private static final class RecordingTicket implements Ticket {
+  private static final class RecordingTicket implements BatchCallback {
     boolean withdrawn;
     boolean claimed;
     String failure = "";

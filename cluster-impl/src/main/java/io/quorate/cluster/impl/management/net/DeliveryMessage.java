@@ -7,7 +7,7 @@ package io.quorate.cluster.impl.management.net;
 import io.quorate.cluster.TopicGap;
 import io.quorate.cluster.TopicHeaders;
 import io.quorate.cluster.TopicMessage;
-import io.quorate.cluster.impl.delivery.TopicDelivery;
+import io.quorate.cluster.impl.topics.delivery.TopicDelivery;
 import io.quorate.cluster.internal.v1.Delivery;
 import io.quorate.cluster.internal.v1.Gap;
 import io.quorate.cluster.internal.v1.Message;

@@ -7,16 +7,16 @@ package io.quorate.cluster.impl.management.net;
 import io.quorate.cluster.ClusterException;
 import io.quorate.cluster.TopicMessage;
 import io.quorate.cluster.TopicPattern;
-import io.quorate.cluster.impl.delivery.TopicDelivery;
-import io.quorate.cluster.impl.delivery.TopicReader;
-import io.quorate.cluster.impl.management.Guard;
 import io.quorate.cluster.impl.management.Json;
 import io.quorate.cluster.impl.management.JsonFields;
 import io.quorate.cluster.impl.management.ManagementService;
 import io.quorate.cluster.impl.management.Problem;
 import io.quorate.cluster.impl.management.RecentCheck;
+import io.quorate.cluster.impl.management.RequestAuthorizer;
 import io.quorate.cluster.impl.security.Role;
 import io.quorate.cluster.impl.topics.StartPoint;
+import io.quorate.cluster.impl.topics.delivery.TopicDelivery;
+import io.quorate.cluster.impl.topics.delivery.TopicReader;
 import java.util.Base64;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -58,10 +58,10 @@ final class GoSubscribers {
   private final Json json;
   private final GrpcProblems problems;
   private final Executor threads;
-  private final Guard guard;
+  private final RequestAuthorizer guard;
   private final Map<String, Session> sessions = new ConcurrentHashMap<>();
 
-  GoSubscribers(ManagementService service, Json json, Executor threads, Guard guard) {
+  GoSubscribers(ManagementService service, Json json, Executor threads, RequestAuthorizer guard) {
     this.service = service;
     this.json = json;
     this.problems = new GrpcProblems(service.nodeId());

@@ -4,8 +4,8 @@
  */
 package io.quorate.cluster.impl.management.net;
 
-import io.quorate.cluster.impl.management.Guard;
 import io.quorate.cluster.impl.management.RecentCheck;
+import io.quorate.cluster.impl.management.RequestAuthorizer;
 import io.quorate.cluster.impl.security.Role;
 import java.net.SocketAddress;
 import java.security.cert.X509Certificate;
@@ -76,7 +76,7 @@ record GrpcCaller(
   }
 
   /** Whether the caller may go on with something, asked from time to time. */
-  RecentCheck standing(Guard guard, Role role) {
+  RecentCheck standing(RequestAuthorizer guard, Role role) {
     return guard.standing(certificates, authorization, role);
   }
 

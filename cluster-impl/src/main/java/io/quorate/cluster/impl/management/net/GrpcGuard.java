@@ -6,7 +6,7 @@ package io.quorate.cluster.impl.management.net;
 
 import static java.util.Map.entry;
 
-import io.quorate.cluster.impl.management.Guard;
+import io.quorate.cluster.impl.management.RequestAuthorizer;
 import io.quorate.cluster.impl.management.Target;
 import io.quorate.cluster.impl.security.Caller;
 import io.quorate.cluster.impl.security.DeniedException;
@@ -28,7 +28,7 @@ import org.apache.ratis.thirdparty.io.grpc.ServerCallHandler;
 import org.apache.ratis.thirdparty.io.grpc.ServerInterceptor;
 import org.apache.ratis.thirdparty.io.grpc.Status;
 
-/** {@link Guard} for calls of gRPC. */
+/** {@link RequestAuthorizer} for calls of gRPC. */
 final class GrpcGuard implements ServerInterceptor {
   private static final Set<String> OPEN = Set.of("grpc.health.v1.Health");
 
@@ -51,9 +51,9 @@ final class GrpcGuard implements ServerInterceptor {
           entry(GoSubscribers.SERVICE + "/Subscribe", Role.WRITER),
           entry(GoSubscribers.SERVICE + "/Ack", Role.WRITER));
 
-  private final Guard guard;
+  private final RequestAuthorizer guard;
 
-  GrpcGuard(Guard guard) {
+  GrpcGuard(RequestAuthorizer guard) {
     this.guard = guard;
   }
 

@@ -6,12 +6,12 @@ package io.quorate.cluster.impl.management.net;
 
 import io.quorate.cluster.HostPort;
 import io.quorate.cluster.TopicPattern;
-import io.quorate.cluster.impl.delivery.MemberStreams.MemberStream;
-import io.quorate.cluster.impl.delivery.MemberStreams.StreamLostException;
-import io.quorate.cluster.impl.delivery.TopicDelivery;
 import io.quorate.cluster.impl.security.Plane;
 import io.quorate.cluster.impl.security.Tls;
 import io.quorate.cluster.impl.topics.StartPoint;
+import io.quorate.cluster.impl.topics.delivery.MemberStreams.MemberStream;
+import io.quorate.cluster.impl.topics.delivery.MemberStreams.StreamLostException;
+import io.quorate.cluster.impl.topics.delivery.TopicDelivery;
 import io.quorate.cluster.internal.v1.AckRequest;
 import io.quorate.cluster.internal.v1.Delivery;
 import io.quorate.cluster.internal.v1.ReplicationGrpc;

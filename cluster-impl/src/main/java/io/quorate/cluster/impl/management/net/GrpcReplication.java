@@ -7,15 +7,15 @@ package io.quorate.cluster.impl.management.net;
 import io.quorate.cluster.ClusterException.Code;
 import io.quorate.cluster.NotCommittedException;
 import io.quorate.cluster.TopicPattern;
-import io.quorate.cluster.impl.delivery.TopicDelivery;
-import io.quorate.cluster.impl.delivery.TopicReader;
-import io.quorate.cluster.impl.management.Guard;
 import io.quorate.cluster.impl.management.JsonFields;
 import io.quorate.cluster.impl.management.ManagementService;
 import io.quorate.cluster.impl.management.Problem;
 import io.quorate.cluster.impl.management.RecentCheck;
+import io.quorate.cluster.impl.management.RequestAuthorizer;
 import io.quorate.cluster.impl.security.Role;
 import io.quorate.cluster.impl.topics.StartPoint;
+import io.quorate.cluster.impl.topics.delivery.TopicDelivery;
+import io.quorate.cluster.impl.topics.delivery.TopicReader;
 import io.quorate.cluster.internal.v1.AckRequest;
 import io.quorate.cluster.internal.v1.AckResponse;
 import io.quorate.cluster.internal.v1.Delivery;
@@ -47,10 +47,10 @@ final class GrpcReplication extends ReplicationGrpc.ReplicationImplBase {
   private final ManagementService service;
   private final GrpcProblems problems;
   private final Executor threads;
-  private final Guard guard;
+  private final RequestAuthorizer guard;
   private final Map<String, TopicReader> readers = new ConcurrentHashMap<>();
 
-  GrpcReplication(ManagementService service, Executor threads, Guard guard) {
+  GrpcReplication(ManagementService service, Executor threads, RequestAuthorizer guard) {
     this.service = service;
     this.threads = threads;
     this.guard = guard;

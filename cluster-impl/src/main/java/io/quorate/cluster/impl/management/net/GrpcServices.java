@@ -5,10 +5,10 @@
 package io.quorate.cluster.impl.management.net;
 
 import io.quorate.cluster.impl.management.Dispatcher;
-import io.quorate.cluster.impl.management.Guard;
 import io.quorate.cluster.impl.management.Json;
 import io.quorate.cluster.impl.management.ManagementService;
 import io.quorate.cluster.impl.management.ManagementSettings;
+import io.quorate.cluster.impl.management.RequestAuthorizer;
 import io.quorate.cluster.internal.grpc.protobuf.services.ProtoReflectionService;
 import io.quorate.cluster.internal.grpc.protobuf.services.ProtoReflectionServiceV1;
 import java.util.HashMap;
@@ -37,7 +37,7 @@ final class GrpcServices {
       Json json,
       Semaphore places,
       Executor threads,
-      Guard guard) {
+      RequestAuthorizer guard) {
     this.bounds = new MethodBounds(settings.maxBodyBytes(), places);
     List<ServerServiceDefinition> own =
         Stream.of(new GrpcManagement(service), new GrpcReplication(service, threads, guard))

@@ -5,16 +5,16 @@
 package io.quorate.cluster.impl.management.net;
 
 import io.quorate.cluster.ClusterStartException;
-import io.quorate.cluster.impl.logging.BindFailures;
-import io.quorate.cluster.impl.management.AskedNames;
 import io.quorate.cluster.impl.management.Dispatcher;
 import io.quorate.cluster.impl.management.EventStreams;
-import io.quorate.cluster.impl.management.Guard;
+import io.quorate.cluster.impl.management.HostHeaderCheck;
 import io.quorate.cluster.impl.management.Json;
 import io.quorate.cluster.impl.management.ManagementService;
 import io.quorate.cluster.impl.management.ManagementSettings;
+import io.quorate.cluster.impl.management.RequestAuthorizer;
 import io.quorate.cluster.impl.security.Access;
 import io.quorate.cluster.impl.security.Tls;
+import io.quorate.cluster.impl.telemetry.logging.BindFailures;
 import io.quorate.cluster.impl.threads.Threads;
 import io.quorate.cluster.spi.LogCode;
 import java.io.IOException;
@@ -66,9 +66,9 @@ public final class HttpManagement implements AutoCloseable {
     this.requests = threads.virtual("management");
     this.loopThreads = threads.platform("management-port");
     Semaphore places = new Semaphore(settings.maxRequests());
-    AskedNames names =
-        access.asks() ? AskedNames.ANY : AskedNames.of(settings.host(), advertisedHost);
-    Guard guard = new Guard(access, access.audit(), names);
+    HostHeaderCheck names =
+        access.asks() ? HostHeaderCheck.ANY : HostHeaderCheck.of(settings.host(), advertisedHost);
+    RequestAuthorizer guard = new RequestAuthorizer(access, access.audit(), names);
     EventStreams streams = new EventStreams(service, json, settings, guard);
     Dispatcher dispatcher = new Dispatcher(service, json, streams, places, guard);
     this.http = new HttpService(dispatcher, requests, settings);

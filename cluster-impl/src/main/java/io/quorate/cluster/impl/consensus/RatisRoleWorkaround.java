@@ -1,0 +1,114 @@
+/*
+ * Copyright 2026 The Quorate Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.quorate.cluster.impl.consensus;
+
+import java.lang.reflect.Method;
+import java.util.Optional;
+import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
+import org.apache.ratis.protocol.RaftPeerId;
+import org.apache.ratis.server.RaftConfiguration;
+import org.apache.ratis.server.RaftServer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Lets the engine's role of this node follow the configuration while it runs. The engine sets it at
+ * its start only: a listener that was added at run time is a follower to itself, stands for
+ * election when the leader is silent, finds itself without a vote and stops for good.
+ *
+ * <p>A listener also loses its election timer. It has no use for it, and the engine hangs if it
+ * makes the listener a voter at the moment when that timer wants the engine's lock: it holds the
+ * lock, and waits for the timer to end.
+ */
+final class RatisRoleWorkaround {
+  private static final Logger LOG = LoggerFactory.getLogger(RatisRoleWorkaround.class);
+
+  private RatisRoleWorkaround() {}
+
+  /** Whether the role is not that of the configuration. Cheap. */
+  static boolean differs(RaftServer.Division division) {
+    return due(division).isPresent() || timer(division).isPresent();
+  }
+
+  /** Corrects it. Takes the engine's lock, so that no lock of ours may be held. */
+  static void correct(RaftServer.Division division) {
+    try {
+      synchronized (division) {
+        Optional<RaftPeerRole> role = due(division);
+        if (role.isPresent()) {
+          method(division.getClass(), "setRole", RaftPeerRole.class, Object.class)
+              .invoke(division, role.get(), "configuration");
+        }
+        Optional<Thread> timer = timer(division);
+        if (timer.isPresent()) {
+          method(timer.get().getClass(), "stopRunning").invoke(timer.get());
+        }
+        if (role.filter(RaftPeerRole.FOLLOWER::equals).isPresent()) {
+          startTimer(division);
+        }
+      }
+    } catch (ReflectiveOperationException | RuntimeException e) {
+      LOG.warn(
+          "{}: this version of the engine has no way to set the role of a listener; restart this"
+              + " node once it is in the configuration",
+          division.getId(),
+          e);
+    }
+  }
+
+  /** The election timer of a listener, while it runs. */
+  private static Optional<Thread> timer(RaftServer.Division division) {
+    if (division.getInfo().getCurrentRole() != RaftPeerRole.LISTENER) {
+      return Optional.empty();
+    }
+    try {
+      Object role = role(division);
+      Optional<?> state = (Optional<?>) method(role.getClass(), "getFollowerState").invoke(role);
+      return state.map(Thread.class::cast).filter(Thread::isAlive);
+    } catch (ReflectiveOperationException | RuntimeException e) {
+      LOG.debug("{}: the listener's election timer cannot be found", division.getId(), e);
+      return Optional.empty();
+    }
+  }
+
+  private static void startTimer(RaftServer.Division division) throws ReflectiveOperationException {
+    Object role = role(division);
+    method(role.getClass(), "shutdownFollowerState").invoke(role);
+    method(role.getClass(), "startFollowerState", division.getClass(), Object.class)
+        .invoke(role, division, "configuration");
+  }
+
+  private static Object role(RaftServer.Division division) throws ReflectiveOperationException {
+    return method(division.getClass(), "getRole").invoke(division);
+  }
+
+  private static Method method(Class<?> type, String name, Class<?>... parameters)
+      throws NoSuchMethodException {
+    Method method = type.getDeclaredMethod(name, parameters);
+    method.setAccessible(true);
+    return method;
+  }
+
+  private static Optional<RaftPeerRole> due(RaftServer.Division division) {
+    RaftPeerRole now = division.getInfo().getCurrentRole();
+    RaftConfiguration configuration = division.getRaftConf();
+    if (now == RaftPeerRole.FOLLOWER) {
+      return has(configuration, division.getId(), RaftPeerRole.LISTENER)
+              && !has(configuration, division.getId(), RaftPeerRole.FOLLOWER)
+          ? Optional.of(RaftPeerRole.LISTENER)
+          : Optional.empty();
+    }
+    // The engine does this itself when the leader sends something; the leader may be gone.
+    return now == RaftPeerRole.LISTENER
+            && has(configuration, division.getId(), RaftPeerRole.FOLLOWER)
+            && configuration.getPreviousPeers().isEmpty()
+        ? Optional.of(RaftPeerRole.FOLLOWER)
+        : Optional.empty();
+  }
+
+  private static boolean has(RaftConfiguration configuration, RaftPeerId id, RaftPeerRole role) {
+    return configuration.getPeer(id, role) != null;
+  }
+}

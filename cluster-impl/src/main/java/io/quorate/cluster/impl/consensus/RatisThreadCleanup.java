@@ -1,0 +1,103 @@
+/*
+ * Copyright 2026 The Quorate Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.quorate.cluster.impl.consensus;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
+
+/** Ends threads of Ratis 3.3.0 that would outlive its close, or keep it from ending. */
+final class RatisThreadCleanup {
+  private static final long LOOK_NANOS = Duration.ofMillis(5).toNanos();
+
+  /**
+   * Makes room in the cache of entries, under the log's lock. {@code SegmentedRaftLog.close} waits
+   * for it while it holds that lock itself.
+   */
+  private static final String CACHE_EVICTION = "-cacheEviction-AwaitToRun";
+
+  /** Waits for elections, and starts them. */
+  private static final String TIMER = "-FollowerState";
+
+  /** Those that may still start a timer. */
+  private static final List<String> STARTERS =
+      List.of("-LeaderStateImpl", "-EventProcessor", "-LeaderElection");
+
+  private RatisThreadCleanup() {}
+
+  /** Before a server is closed: the log then evicts no more. */
+  static void endCacheEviction(String peerId, Duration patience) {
+    await(() -> isAnyEvicting(peerId + "@"), patience);
+  }
+
+  /**
+   * After a server was closed while its role changed: a follower's timer that a leader starts when
+   * it steps down runs on for ten seconds, and would start an election.
+   */
+  static void end(String peerId, Duration patience) {
+    await(() -> isAnyLeft(peerId + "@"), patience);
+  }
+
+  private static void await(BooleanSupplier isAnyLeft, Duration patience) {
+    long deadline = System.nanoTime() + patience.toNanos();
+    boolean interrupted = Thread.interrupted();
+    while (isAnyLeft.getAsBoolean() && deadline - System.nanoTime() > 0) {
+      LockSupport.parkNanos(LOOK_NANOS);
+      interrupted |= Thread.interrupted();
+    }
+    if (interrupted) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  private static boolean isAnyEvicting(String prefix) {
+    List<Thread> evicting =
+        all().stream()
+            .filter(thread -> thread.getName().startsWith(prefix))
+            .filter(thread -> thread.getName().endsWith(CACHE_EVICTION))
+            .toList();
+    evicting.forEach(Thread::interrupt);
+    return !evicting.isEmpty();
+  }
+
+  private static boolean isAnyLeft(String prefix) {
+    boolean left = false;
+    for (Thread thread : all()) {
+      String name = thread.getName();
+      if (!name.startsWith(prefix)) {
+        continue;
+      }
+      if (name.endsWith(TIMER)) {
+        thread.interrupt();
+        left = true;
+      } else if (!isWaiting(thread) && STARTERS.stream().anyMatch(name::contains)) {
+        left = true;
+      }
+    }
+    return left;
+  }
+
+  /** It looks whether it still leads before it does anything. */
+  private static boolean isWaiting(Thread thread) {
+    Thread.State state = thread.getState();
+    return state == Thread.State.WAITING || state == Thread.State.TIMED_WAITING;
+  }
+
+  private static List<Thread> all() {
+    ThreadGroup root = Thread.currentThread().getThreadGroup();
+    for (ThreadGroup above = root.getParent(); above != null; above = root.getParent()) {
+      root = above;
+    }
+    Thread[] threads = new Thread[root.activeCount() + 64];
+    int found = root.enumerate(threads);
+    List<Thread> all = new ArrayList<>(found);
+    for (int i = 0; i < found; i++) {
+      all.add(threads[i]);
+    }
+    return all;
+  }
+}

@@ -1,0 +1,160 @@
+/*
+ * Copyright 2026 The Quorate Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.quorate.cluster.impl.handlers.shapes;
+
+import static io.quorate.cluster.impl.handlers.shapes.OperationShape.PROVIDER;
+
+import io.quorate.cluster.impl.format.Utf8;
+import jakarta.json.JsonArray;
+import jakarta.json.JsonException;
+import jakarta.json.JsonNumber;
+import jakarta.json.JsonObject;
+import jakarta.json.JsonString;
+import jakarta.json.JsonValue;
+import jakarta.json.stream.JsonParser;
+import jakarta.json.stream.JsonParser.Event;
+import java.io.StringReader;
+import java.lang.reflect.Type;
+import java.util.NoSuchElementException;
+
+/**
+ * Refuses JSON that a type cannot hold and that JSON Binding would change silently, such as 1.5 to
+ * 1 for a {@code long}. Safe for use from any thread.
+ */
+public final class ExactJson {
+  private static final int MAX_SHOWN = 40;
+
+  /** In a list of these, with key and value, are maps whose keys are objects. */
+  private static final String ENTRY = "entry";
+
+  private static final JsonValue ANYTHING = PROVIDER.createValue(TypeShape.ANYTHING);
+
+  /** What no property or element of a type is read from. */
+  private static final JsonValue UNREAD = PROVIDER.createValue(TypeShape.CUSTOM);
+
+  private final JsonArray shape;
+
+  /** Checks JSON that will be read as this type. */
+  public ExactJson(Type type) {
+    this.shape = TypeShape.read(type);
+  }
+
+  /**
+   * Checks a whole text.
+   *
+   * @throws IllegalArgumentException naming the field, its type and the value, or saying that the
+   *     text is not a single JSON value
+   */
+  public void check(String json) {
+    try (JsonParser parser = PROVIDER.createParser(new StringReader(json))) {
+      value("", shape.get(0), parser, parser.next());
+      if (parser.hasNext()) {
+        parser.next();
+      }
+    } catch (JsonException | IllegalStateException | NoSuchElementException e) {
+      throw new IllegalArgumentException(
+          '"' + shown(json) + "\" is not a single JSON value: " + e.getMessage(), e);
+    }
+  }
+
+  private void value(String path, JsonValue declared, JsonParser parser, Event event) {
+    JsonValue type = ShapeComparison.required(declared);
+    if (type instanceof JsonString name && !PlainType.holds(name.getString(), event, parser)) {
+      throw refused(path, name.getString(), got(event, parser));
+    }
+    if (isEntry(type) && event != Event.START_OBJECT) {
+      throw refused(path, "an object with key and value", got(event, parser));
+    }
+    if (event == Event.START_ARRAY) {
+      JsonValue element = element(type);
+      for (Event next = parser.next(); next != Event.END_ARRAY; next = parser.next()) {
+        value(path, element, parser, next);
+      }
+    } else if (event == Event.START_OBJECT) {
+      if (type instanceof JsonObject kind && kind.containsKey(TypeShape.SUBTYPES)) {
+        subtype(path, kind.getJsonArray(TypeShape.SUBTYPES), parser.getObject());
+      } else {
+        object(path, type, parser);
+      }
+    }
+  }
+
+  private void object(String path, JsonValue type, JsonParser parser) {
+    while (parser.next() == Event.KEY_NAME) {
+      String name = parser.getString();
+      if (key(type) instanceof JsonString key && !PlainType.holdsKey(key.getString(), name)) {
+        throw refused(path, key.getString(), '"' + shown(name) + '"');
+      }
+      value(ShapeComparison.within(path, name), property(type, name), parser, parser.next());
+    }
+  }
+
+  /** Its type is told by a property that may come last. */
+  private void subtype(String path, JsonArray subtypes, JsonObject object) {
+    JsonValue type = subtypes.getJsonObject(1).get(object.getString(subtypes.getString(0), ""));
+    try (JsonParser parser = PROVIDER.createParser(new StringReader(object.toString()))) {
+      value(path, type == null ? UNREAD : type, parser, parser.next());
+    }
+  }
+
+  private JsonValue property(JsonValue type, String name) {
+    if (type instanceof JsonNumber) {
+      return ShapeComparison.object(shape, type).getOrDefault(name, UNREAD);
+    }
+    if (type instanceof JsonObject kind && kind.containsKey(TypeShape.MAP)) {
+      return kind.getJsonArray(TypeShape.MAP).get(1);
+    }
+    return isEntry(type)
+        ? type.asJsonObject().getJsonArray(ENTRY).get(name.equals("key") ? 0 : 1)
+        : within(type);
+  }
+
+  private static boolean isEntry(JsonValue type) {
+    return type instanceof JsonObject kind && kind.containsKey(ENTRY);
+  }
+
+  private static JsonValue key(JsonValue type) {
+    return type instanceof JsonObject kind && kind.containsKey(TypeShape.MAP)
+        ? kind.getJsonArray(TypeShape.MAP).get(0)
+        : UNREAD;
+  }
+
+  private static JsonValue element(JsonValue type) {
+    if (type instanceof JsonObject kind && kind.containsKey(TypeShape.MAP)) {
+      return PROVIDER.createObjectBuilder().add(ENTRY, kind.get(TypeShape.MAP)).build();
+    }
+    return type instanceof JsonObject kind
+        ? kind.getOrDefault(TypeShape.LIST, kind.getOrDefault(TypeShape.SET, UNREAD))
+        : within(type);
+  }
+
+  /** What is in an object or a list of no declared type has none either. */
+  private static JsonValue within(JsonValue type) {
+    return type.equals(ANYTHING) ? ANYTHING : UNREAD;
+  }
+
+  private static IllegalArgumentException refused(String path, String type, String got) {
+    return new IllegalArgumentException(
+        (path.isEmpty() ? "" : "field " + path + ": ") + "expected " + type + ", got " + got);
+  }
+
+  private static String got(Event event, JsonParser parser) {
+    return switch (event) {
+      case START_ARRAY -> "a list";
+      case START_OBJECT -> "an object";
+      case VALUE_STRING -> '"' + shown(parser.getString()) + '"';
+      case VALUE_NUMBER -> shown(parser.getString());
+      case VALUE_TRUE -> "true";
+      case VALUE_FALSE -> "false";
+      default -> "null";
+    };
+  }
+
+  private static String shown(String value) {
+    return value.length() > MAX_SHOWN
+        ? Utf8.clip(value, MAX_SHOWN) + "… (" + value.length() + " characters)"
+        : value;
+  }
+}

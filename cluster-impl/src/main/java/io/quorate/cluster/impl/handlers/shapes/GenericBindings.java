@@ -1,0 +1,82 @@
+/*
+ * Copyright 2026 The Quorate Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.quorate.cluster.impl.handlers.shapes;
+
+import java.lang.reflect.GenericArrayType;
+import java.lang.reflect.ParameterizedType;
+import java.lang.reflect.Type;
+import java.lang.reflect.TypeVariable;
+import java.lang.reflect.WildcardType;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** What the type variables of a class and its supertypes stand for. */
+final class GenericBindings {
+  static final GenericBindings NONE = new GenericBindings();
+
+  /** A generic type without variables; equal to another of the same. */
+  record Generic(Class<?> getRawType, List<Type> arguments) implements ParameterizedType {
+    @Override
+    public Type[] getActualTypeArguments() {
+      return arguments.toArray(Type[]::new);
+    }
+
+    /** Whether there are more types within each other than these. */
+    boolean isNested(int levels) {
+      return levels == 0
+          || arguments.stream()
+              .anyMatch(each -> each instanceof Generic generic && generic.isNested(levels - 1));
+    }
+
+    @Override
+    public @Nullable Type getOwnerType() {
+      return null;
+    }
+  }
+
+  private final Map<TypeVariable<?>, Type> bound = new HashMap<>();
+
+  private GenericBindings() {}
+
+  /** Of a type that {@link #closed} has made. */
+  static GenericBindings of(Type closed) {
+    GenericBindings bindings = new GenericBindings();
+    bindings.add(closed);
+    return bindings;
+  }
+
+  private void add(@Nullable Type type) {
+    if (type == null) {
+      return;
+    }
+    Type known = closed(type);
+    Class<?> raw = known instanceof Generic generic ? generic.getRawType() : (Class<?>) known;
+    if (known instanceof Generic generic) {
+      for (int i = 0; i < generic.arguments().size(); i++) {
+        bound.put(raw.getTypeParameters()[i], generic.arguments().get(i));
+      }
+    }
+    add(raw.getGenericSuperclass());
+    Stream.of(raw.getGenericInterfaces()).forEach(this::add);
+  }
+
+  /** The type with its variables replaced; what nobody knows is an object. */
+  Type closed(Type type) {
+    return switch (type) {
+      case ParameterizedType generic ->
+          new Generic(
+              (Class<?>) generic.getRawType(),
+              Stream.of(generic.getActualTypeArguments()).map(this::closed).toList());
+      case TypeVariable<?> variable -> bound.getOrDefault(variable, Object.class);
+      case WildcardType wildcard -> closed(wildcard.getUpperBounds()[0]);
+      case GenericArrayType array ->
+          new Generic(List.class, List.of(closed(array.getGenericComponentType())));
+      default -> type;
+    };
+  }
+}

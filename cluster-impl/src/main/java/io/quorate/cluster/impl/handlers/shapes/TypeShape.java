@@ -1,0 +1,196 @@
+/*
+ * Copyright 2026 The Quorate Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.quorate.cluster.impl.handlers.shapes;
+
+import static io.quorate.cluster.impl.handlers.shapes.OperationShape.PROVIDER;
+
+import jakarta.json.JsonArray;
+import jakarta.json.JsonArrayBuilder;
+import jakarta.json.JsonObjectBuilder;
+import jakarta.json.JsonValue;
+import jakarta.json.bind.annotation.JsonbSubtype;
+import jakarta.json.bind.annotation.JsonbTypeInfo;
+import java.lang.reflect.Type;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalDouble;
+import java.util.OptionalInt;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+
+/**
+ * The JSON of a type, as JSON: first that of the type itself, then the objects in it, each property
+ * with what it holds. A number stands for the object at that place. So a deposit is {@code
+ * [1,{"account":"String","cents":"long","note":{"optional":"String"}}]}.
+ */
+final class TypeShape {
+  static final String OPTIONAL = "optional";
+  static final String LIST = "list";
+  static final String SET = "set";
+  static final String MAP = "map";
+  static final String ENUM = "enum";
+  static final String SUBTYPES = "subtypes";
+  static final String ANYTHING = "anything";
+
+  /** Read or written by an adapter, with a format, or the like. */
+  static final String CUSTOM = "custom";
+
+  /** No payload has more, but a generic class that contains others of itself has without end. */
+  private static final int MOST_NESTED = 8;
+
+  private static final Map<Class<?>, Class<?>> OPTIONALS =
+      Map.of(
+          OptionalInt.class, Integer.class,
+          OptionalLong.class, Long.class,
+          OptionalDouble.class, Double.class);
+
+  private final boolean written;
+  private final List<JsonValue> objects = new ArrayList<>();
+  private final Map<Type, Integer> numbers = new HashMap<>();
+
+  private TypeShape(boolean written) {
+    this.written = written;
+  }
+
+  /** What is read as a value of this type. */
+  static JsonArray read(Type type) {
+    return new TypeShape(false).of(type);
+  }
+
+  /** What is written of values of this type. */
+  static JsonArray written(Type type) {
+    return new TypeShape(true).of(type);
+  }
+
+  private JsonArray of(Type type) {
+    JsonArrayBuilder all =
+        PROVIDER.createArrayBuilder().add(value(GenericBindings.NONE.closed(type)));
+    objects.forEach(all::add);
+    return all.build();
+  }
+
+  private JsonValue value(Type type) {
+    if (type instanceof GenericBindings.Generic generic) {
+      if (generic.isNested(MOST_NESTED)) {
+        return PROVIDER.createValue(ANYTHING);
+      }
+      return generic(type, generic.getRawType(), generic.arguments());
+    }
+    Class<?> raw = (Class<?>) type;
+    return raw.isArray()
+        ? kind(LIST, value(raw.getComponentType()))
+        : generic(type, raw, List.of(Object.class, Object.class));
+  }
+
+  private JsonValue generic(Type type, Class<?> raw, List<Type> arguments) {
+    if (raw == Optional.class) {
+      return kind(OPTIONAL, value(arguments.get(0)));
+    }
+    if (OPTIONALS.containsKey(raw)) {
+      return kind(OPTIONAL, value(OPTIONALS.get(raw)));
+    }
+    if (!JsonAnnotations.isShaped(raw)
+        || (raw.getPackage() != null && !JsonAnnotations.isShaped(raw.getPackage()))) {
+      return PROVIDER.createValue(CUSTOM);
+    }
+    if (Map.class.isAssignableFrom(raw)) {
+      boolean known = arguments.size() == 2;
+      return kind(
+          MAP,
+          PROVIDER
+              .createArrayBuilder()
+              .add(known ? value(arguments.get(0)) : PROVIDER.createValue(ANYTHING))
+              .add(known ? value(arguments.get(1)) : PROVIDER.createValue(ANYTHING))
+              .build());
+    }
+    if (Collection.class.isAssignableFrom(raw)) {
+      return kind(Set.class.isAssignableFrom(raw) ? SET : LIST, value(arguments.get(0)));
+    }
+    if (isOfPlatform(raw) || JsonValue.class.isAssignableFrom(raw)) {
+      return PROVIDER.createValue(name(raw));
+    }
+    if (raw.isEnum()) {
+      return kind(ENUM, constants(raw));
+    }
+    JsonbTypeInfo subtypes = raw.getAnnotation(JsonbTypeInfo.class);
+    return subtypes == null ? object(type, raw) : kind(SUBTYPES, subtypes(raw, subtypes));
+  }
+
+  /** The name of the property that tells the class, and what the object is for each value of it. */
+  private JsonValue subtypes(Class<?> raw, JsonbTypeInfo info) {
+    Map<String, JsonValue> byAlias = new TreeMap<>();
+    for (JsonbSubtype subtype : info.value()) {
+      Class<?> type = subtype.type();
+      byAlias.put(subtype.alias(), type == raw ? object(type, type) : value(type));
+    }
+    JsonObjectBuilder shapes = PROVIDER.createObjectBuilder();
+    byAlias.forEach(shapes::add);
+    return PROVIDER.createArrayBuilder().add(info.key()).add(shapes).build();
+  }
+
+  private static JsonValue kind(String kind, JsonValue of) {
+    return PROVIDER.createObjectBuilder().add(kind, of).build();
+  }
+
+  private String name(Class<?> type) {
+    if (type == Object.class || JsonValue.class.isAssignableFrom(type)) {
+      return ANYTHING;
+    }
+    // Whether null can be written makes no other JSON of the rest.
+    return written && type.isPrimitive() ? boxed(type) : type.getSimpleName();
+  }
+
+  private static String boxed(Class<?> primitive) {
+    return java.lang.invoke.MethodType.methodType(primitive).wrap().returnType().getSimpleName();
+  }
+
+  private static JsonValue constants(Class<?> type) {
+    Set<String> names = new TreeSet<>();
+    Stream.of(type.getEnumConstants()).forEach(each -> names.add(((Enum<?>) each).name()));
+    return PROVIDER.createArrayBuilder(names).build();
+  }
+
+  private JsonValue object(Type type, Class<?> raw) {
+    Integer known = numbers.get(type);
+    if (known != null) {
+      return PROVIDER.createValue(known);
+    }
+    int number = objects.size() + 1;
+    numbers.put(type, number);
+    objects.add(JsonValue.NULL);
+    GenericBindings bindings = GenericBindings.of(type);
+    Map<String, Property> byName = new TreeMap<>();
+    for (Property property : written ? Properties.written(raw) : Properties.read(raw)) {
+      if (!property.isTransient()) {
+        byName.put(property.name(), property);
+      }
+    }
+    JsonObjectBuilder fields = PROVIDER.createObjectBuilder();
+    byName.forEach((name, property) -> fields.add(name, field(property, bindings)));
+    objects.set(number - 1, fields.build());
+    return PROVIDER.createValue(number);
+  }
+
+  private JsonValue field(Property property, GenericBindings bindings) {
+    JsonValue value =
+        property.isShaped()
+            ? value(bindings.closed(property.declared()))
+            : PROVIDER.createValue(CUSTOM);
+    boolean marked = value instanceof jakarta.json.JsonObject kind && kind.containsKey(OPTIONAL);
+    return property.isNullable() && !marked ? kind(OPTIONAL, value) : value;
+  }
+
+  private static boolean isOfPlatform(Class<?> type) {
+    ClassLoader loader = type.getClassLoader();
+    return loader == null || loader.equals(ClassLoader.getPlatformClassLoader());
+  }
+}

@@ -1,0 +1,81 @@
+/*
+ * Copyright 2026 The Quorate Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.quorate.cluster.impl.reconfiguration;
+
+import io.quorate.cluster.ClusterException.Code;
+import io.quorate.cluster.impl.consensus.Consensus;
+import io.quorate.cluster.impl.consensus.Peer;
+import io.quorate.cluster.impl.membership.NodeInfo;
+import io.quorate.cluster.impl.rpc.CallKind;
+import io.quorate.cluster.impl.rpc.Links;
+import io.quorate.cluster.impl.state.Tables;
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * Lets a node whose payloads are not those of the log listen first, and vote when it has applied
+ * the log: only the node can tell whether it reads it, and it halts if not. A quorum must not count
+ * on it before.
+ */
+final class LogCompatibilityCheck {
+  private final Consensus consensus;
+  private final Tables tables;
+  private final Links links;
+  private final RetryDelay pause;
+
+  LogCompatibilityCheck(Consensus consensus, Tables tables, Links links, RetryDelay pause) {
+    this.consensus = consensus;
+    this.tables = tables;
+    this.links = links;
+    this.pause = pause;
+  }
+
+  /** Completes when a node that is seen may vote. */
+  CompletableFuture<Void> of(NodeInfo info, Duration timeout) {
+    boolean same =
+        tables.shapes().shapes().entrySet().stream()
+            .allMatch(
+                shape ->
+                    Objects.equals(
+                        info.operations().get(shape.getKey()), shape.getValue().digest()));
+    if (same) {
+      return CompletableFuture.completedFuture(null);
+    }
+    Peer listener = new Peer(info.nodeId(), info.incarnation(), false);
+    boolean listens = consensus.view().peer(info.nodeId()).equals(Optional.of(listener));
+    return (listens
+            ? CompletableFuture.<Void>completedFuture(null)
+            : consensus.add(listener, timeout))
+        .thenCompose(
+            added ->
+                applied(
+                    listener,
+                    consensus.view().commitIndex(),
+                    System.nanoTime() + timeout.toNanos()));
+  }
+
+  private CompletableFuture<Void> applied(Peer peer, long index, long deadlineNanos) {
+    return links
+        .call(peer, CallKind.APPLIED, new byte[0])
+        .handle((answer, failure) -> failure == null && ByteBuffer.wrap(answer).getLong() >= index)
+        .thenCompose(
+            yes -> {
+              if (yes) {
+                return CompletableFuture.<Void>completedFuture(null);
+              }
+              return deadlineNanos - System.nanoTime() > 0
+                  ? pause.then(() -> applied(peer, index, deadlineNanos))
+                  : ChangeFailures.<Void>refused(
+                      Code.VERSION_MISMATCH,
+                      peer.nodeId()
+                          + " has other payloads than the log, and has not applied it: it listens"
+                          + " and does not vote; its status says whether it is halted and why, or"
+                          + " else join it again");
+            });
+  }
+}

@@ -1,0 +1,68 @@
+/*
+ * Copyright 2026 The Quorate Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.quorate.cluster.impl.state.digests;
+
+import io.quorate.cluster.impl.consensus.Peer;
+import io.quorate.cluster.impl.rpc.CallKind;
+import io.quorate.cluster.impl.rpc.Links;
+import io.quorate.cluster.impl.state.DigestHistory;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.LongFunction;
+
+/**
+ * Finds the first entry that had another result on this node than on another. Each digest follows
+ * from the one before: they are equal up to that entry, and differ from there on.
+ */
+final class FirstDifference {
+  private final LongFunction<OptionalLong> digests;
+  private final Links links;
+
+  /**
+   * Finds it for one node.
+   *
+   * @param digests its digest after an entry, if that was applied lately
+   */
+  FirstDifference(LongFunction<OptionalLong> digests, Links links) {
+    this.digests = digests;
+    this.links = links;
+  }
+
+  /**
+   * Asks another node for its digests until the entry is known.
+   *
+   * @param question at whose index the digests differ
+   * @return the entry's index; empty where either node does not remember
+   */
+  CompletableFuture<OptionalLong> find(Peer other, DigestQuestion question) {
+    long end = question.index();
+    return search(other, question, Math.max(-1, end - DigestHistory.KEPT), false, end);
+  }
+
+  private CompletableFuture<OptionalLong> search(
+      Peer other, DigestQuestion question, long before, boolean equalBefore, long differs) {
+    if (differs - before == 1) {
+      return CompletableFuture.completedFuture(
+          equalBefore ? OptionalLong.of(differs) : OptionalLong.empty());
+    }
+    long middle = before + (differs - before) / 2;
+    OptionalLong own = digests.apply(middle);
+    if (own.isEmpty()) {
+      return search(other, question, middle, false, differs);
+    }
+    DigestQuestion next = new DigestQuestion(question.clusterId(), middle);
+    return links
+        .call(other, CallKind.DIGEST, next.encode())
+        .thenCompose(
+            answer -> {
+              Optional<DigestAnswer> theirs =
+                  DigestAnswer.decode(answer).filter(found -> found.question().equals(next));
+              return theirs.isPresent() && theirs.get().digest() != own.getAsLong()
+                  ? search(other, question, before, equalBefore, middle)
+                  : search(other, question, middle, theirs.isPresent(), differs);
+            });
+  }
+}

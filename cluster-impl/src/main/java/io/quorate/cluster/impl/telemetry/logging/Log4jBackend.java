@@ -1,0 +1,72 @@
+/*
+ * Copyright 2026 The Quorate Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.quorate.cluster.impl.telemetry.logging;
+
+import org.slf4j.event.Level;
+
+/** Log4j 2, by reflection: it is the application's, and may be absent. */
+final class Log4jBackend implements LogBackend {
+  private static final String API = "org.apache.logging.log4j.";
+  private static final String CONFIG = API + "core.config.";
+
+  private final ClassLoader loader;
+
+  Log4jBackend(ClassLoader loader) {
+    this.loader = loader;
+  }
+
+  @Override
+  public boolean isConfigured(String logger) throws ReflectiveOperationException {
+    return !nameOf(nearest(configuration(context()), logger)).isEmpty();
+  }
+
+  @Override
+  public void set(String logger, Level level) throws ReflectiveOperationException {
+    Class<?> levels = loader.loadClass(API + "Level");
+    Object wanted = levels.getMethod("valueOf", String.class).invoke(null, level.name());
+    Class<?> settings = loader.loadClass(CONFIG + "LoggerConfig");
+    Object context = context();
+    Object configuration = configuration(context);
+    Object nearest = nearest(configuration, logger);
+    if (nameOf(nearest).equals(logger)) {
+      settings.getMethod("setLevel", levels).invoke(nearest, wanted);
+    } else {
+      loader
+          .loadClass(CONFIG + "Configuration")
+          .getMethod("addLogger", String.class, settings)
+          .invoke(
+              configuration,
+              logger,
+              settings
+                  .getConstructor(String.class, levels, boolean.class)
+                  .newInstance(logger, wanted, true));
+    }
+    context.getClass().getMethod("updateLoggers").invoke(context);
+  }
+
+  /** That of the product's own loggers: there may be one for each class loader. */
+  private Object context() throws ReflectiveOperationException {
+    return loader
+        .loadClass(API + "LogManager")
+        .getMethod("getContext", ClassLoader.class, boolean.class)
+        .invoke(null, Log4jBackend.class.getClassLoader(), false);
+  }
+
+  private static Object configuration(Object context) throws ReflectiveOperationException {
+    return context.getClass().getMethod("getConfiguration").invoke(context);
+  }
+
+  /** The settings that apply to a logger: its own, or those of the next one above that has any. */
+  private Object nearest(Object configuration, String logger) throws ReflectiveOperationException {
+    return loader
+        .loadClass(CONFIG + "Configuration")
+        .getMethod("getLoggerConfig", String.class)
+        .invoke(configuration, logger);
+  }
+
+  private static String nameOf(Object settings) throws ReflectiveOperationException {
+    return (String) settings.getClass().getMethod("getName").invoke(settings);
+  }
+}

@@ -1,0 +1,80 @@
+/*
+ * Copyright 2026 The Quorate Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.quorate.cluster.impl.writes.clock;
+
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
+
+/**
+ * The time that a leader puts into the log. It never goes back. It is what most voters' clocks say;
+ * where they do not agree, it goes on from the last entry by the machine's steady clock. Once a
+ * wrong clock has put it ahead, it goes half as fast until the clocks have caught up: standing
+ * still, it would let nothing expire. Safe for use from any thread.
+ */
+public final class LogClock implements InstantSource {
+  private static final int SLOWER = 2;
+
+  private final LongSupplier last;
+  private final VoterClocks voters;
+  private final LongSupplier nanos;
+  private long time;
+  private long at;
+
+  /**
+   * A clock that goes on from the log.
+   *
+   * @param last the time of the last entry that was applied, 0 if there is none
+   * @param nanos steady, as {@link System#nanoTime()}
+   */
+  public LogClock(LongSupplier last, VoterClocks voters, LongSupplier nanos) {
+    this.last = last;
+    this.voters = voters;
+    this.nanos = nanos;
+    this.at = nanos.getAsLong();
+  }
+
+  @Override
+  public synchronized long millis() {
+    long now = nanos.getAsLong();
+    long applied = last.getAsLong();
+    if (applied > time) {
+      time = applied;
+      at = now;
+    }
+    OptionalLong agreed = voters.agreed();
+    long elapsed = TimeUnit.NANOSECONDS.toMillis(now - at);
+    long next =
+        agreed.isEmpty()
+            ? time == 0 ? voters.own() : time + elapsed
+            : Math.max(agreed.getAsLong(), time + elapsed / SLOWER);
+    if (next > time) {
+      time = next;
+      at = now;
+    }
+    return time;
+  }
+
+  /** That the log is ahead of the clocks, if it is. */
+  public Optional<String> problem() {
+    OptionalLong agreed = voters.agreed();
+    long ahead = agreed.isEmpty() ? 0 : last.getAsLong() - agreed.getAsLong();
+    return ahead <= VoterClocks.TOLERANCE.toMillis()
+        ? Optional.empty()
+        : Optional.of(
+            "the time in the log is "
+                + ahead / 1_000
+                + " s ahead, as a leader's clock was wrong; until the clocks have caught up it goes"
+                + " half as fast, and what expires does so later");
+  }
+
+  @Override
+  public Instant instant() {
+    return Instant.ofEpochMilli(millis());
+  }
+}

@@ -1,0 +1,133 @@
+/*
+ * Copyright 2026 The Quorate Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.quorate.cluster.impl.writes.clock;
+
+import java.time.Clock;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
+
+/**
+ * What the clocks of the voters say, as they tell it now and then. One clock may be wrong; the time
+ * is what most voters agree on. Between two looks it goes on with the machine's steady clock, so
+ * that no clock that is set makes it jump before the others have been asked. Safe for use from any
+ * thread.
+ */
+public final class VoterClocks {
+  /** Clocks that differ by more do not agree. */
+  static final Duration TOLERANCE = Duration.ofSeconds(10);
+
+  /** The end of the year 9999. */
+  private static final long LAST = 253_402_300_799_999L;
+
+  /** The last few: what comes late makes a clock look slow. */
+  private static final int TOLD = 3;
+
+  private final String self;
+  private final Clock own;
+  private final LongSupplier nanos;
+
+  /** By node, how far its clock is ahead of this machine's steady one, in ms. */
+  private final Map<String, List<Long>> told = new ConcurrentHashMap<>();
+
+  private volatile OptionalLong agreed = OptionalLong.empty();
+  private volatile String problem = "";
+
+  /**
+   * Knows this node's clock only, at first.
+   *
+   * @param nanos steady, as {@link System#nanoTime()}
+   */
+  public VoterClocks(String self, Clock own, LongSupplier nanos) {
+    this.self = self;
+    this.own = own;
+    this.nanos = nanos;
+  }
+
+  /** What this node tells the others. */
+  public long own() {
+    return own.millis();
+  }
+
+  /** A node says what its clock shows. */
+  public void told(String nodeId, long millis) {
+    if (millis <= 0 || millis > LAST) {
+      return;
+    }
+    long ahead = millis - steady();
+    told.compute(
+        nodeId,
+        (id, before) -> {
+          List<Long> now = new ArrayList<>(before == null ? List.of() : before);
+          now.add(ahead);
+          return List.copyOf(now.subList(Math.max(0, now.size() - TOLD), now.size()));
+        });
+  }
+
+  private long steady() {
+    return TimeUnit.NANOSECONDS.toMillis(nanos.getAsLong());
+  }
+
+  /** To be done now and then: compares the clocks of these voters. */
+  public void look(Collection<String> voters) {
+    if (!voters.isEmpty()) {
+      told.keySet().retainAll(voters);
+    }
+    long mine = own.millis() - steady();
+    List<Long> clocks = new ArrayList<>();
+    for (String voter : voters) {
+      if (voter.equals(self)) {
+        clocks.add(mine);
+      } else if (told.containsKey(voter)) {
+        clocks.add(told.get(voter).stream().max(Long::compare).orElseThrow());
+      }
+    }
+    int majority = voters.size() / 2 + 1;
+    if (voters.isEmpty() || clocks.size() < majority) {
+      agreed = OptionalLong.empty();
+      problem = "";
+      return;
+    }
+    clocks.sort(Long::compare);
+    long median = clocks.get((clocks.size() - 1) / 2);
+    boolean agree = clocks.stream().filter(clock -> isNear(clock, median)).count() >= majority;
+    agreed = agree ? OptionalLong.of(median) : OptionalLong.empty();
+    problem =
+        !agree
+            ? "the clocks of the voters differ by more than "
+                + TOLERANCE.toSeconds()
+                + " s, so that nobody knows the time; run NTP on all"
+            : isNear(mine, median)
+                ? ""
+                : "the clock of "
+                    + self
+                    + " is "
+                    + Math.abs(mine - median) / 1_000
+                    + (mine > median ? " s ahead of" : " s behind")
+                    + " those of most voters; run NTP there";
+  }
+
+  private static boolean isNear(long one, long other) {
+    return Math.abs(one - other) <= TOLERANCE.toMillis();
+  }
+
+  /** The time that most voters agree on, if they do. */
+  OptionalLong agreed() {
+    OptionalLong ahead = agreed;
+    return ahead.isPresent() ? OptionalLong.of(ahead.getAsLong() + steady()) : ahead;
+  }
+
+  /** What is wrong with the clocks, if anything is known to be. */
+  public Optional<String> problem() {
+    return Optional.of(problem).filter(text -> !text.isEmpty());
+  }
+}

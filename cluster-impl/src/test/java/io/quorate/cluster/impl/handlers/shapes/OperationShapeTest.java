@@ -1,0 +1,231 @@
+/*
+ * Copyright 2026 The Quorate Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.quorate.cluster.impl.handlers.shapes;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+
+import io.quorate.cluster.impl.handlers.HandlerRegistry;
+import io.quorate.cluster.spi.HandlerDefinition;
+import jakarta.json.bind.annotation.JsonbSubtype;
+import jakarta.json.bind.annotation.JsonbTypeInfo;
+import java.lang.reflect.Type;
+import java.math.BigDecimal;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+
+/** What a node may change of an operation, and what it reads until all nodes know the change. */
+class OperationShapeTest {
+  public record Deposit(String account, int cents) {}
+
+  public record Renamed(String account, int amount) {}
+
+  public record Wider(String account, long cents) {}
+
+  public record Boxed(String account, Integer cents) {}
+
+  public record Noted(String account, int cents, Optional<String> note) {}
+
+  public record Demanding(String account, int cents, String note) {}
+
+  public enum Few {
+    ONE
+  }
+
+  public enum More {
+    ONE,
+    TWO
+  }
+
+  public record Weighed(double weight) {}
+
+  public record WeighedToo(double weight, Optional<String> note) {}
+
+  public record Keyed(Map<Few, Map<Integer, String>> names) {}
+
+  public record KeyedWider(Map<More, Map<Long, String>> names) {}
+
+  @JsonbTypeInfo(key = "kind", value = @JsonbSubtype(alias = "paid", type = Paid.class))
+  public interface Event {}
+
+  public record Paid(int cents) implements Event {}
+
+  @JsonbTypeInfo(
+      key = "kind",
+      value = {
+        @JsonbSubtype(alias = "paid", type = PaidMore.class),
+        @JsonbSubtype(alias = "moved", type = Moved.class)
+      })
+  public interface LaterEvent {}
+
+  public record PaidMore(int cents, Optional<String> note) implements LaterEvent {}
+
+  public record Moved(LaterEvent cause) implements LaterEvent {}
+
+  @JsonbTypeInfo(key = "kind", value = @JsonbSubtype(alias = "paid", type = Renamed.class))
+  public interface OtherEvent {}
+
+  public record Many(List<Deposit> deposits, Map<String, Few> numbers) {}
+
+  public record ManyMore(List<Noted> deposits, Map<String, More> numbers) {}
+
+  private static OperationShape shape(Type payload, Type reply) {
+    HandlerDefinition handler =
+        HandlerDefinition.named("accounts")
+            .onWrite("deposit", payload, reply, (value, context) -> null)
+            .snapshot(1, () -> out -> {}, (in, version) -> {})
+            .build();
+    try (HandlerRegistry handlers = new HandlerRegistry(List.of(), List.of(handler), List.of())) {
+      return handlers.shapes().get("accounts/deposit@1");
+    }
+  }
+
+  private static String payload(Type before, Type now) {
+    return shape(now, void.class).objection(shape(before, void.class)).orElse("");
+  }
+
+  private static String reply(Type before, Type now) {
+    return shape(void.class, now).objection(shape(void.class, before)).orElse("");
+  }
+
+  @Test
+  void whatLosesAValue_isNamed() {
+    assertEquals("field cents is gone", payload(Deposit.class, Renamed.class));
+    assertEquals("field cents was long and is int", payload(Wider.class, Deposit.class));
+    assertEquals("field cents was int and is Integer", payload(Deposit.class, Boxed.class));
+    assertEquals("field note is gone", payload(Noted.class, Deposit.class));
+    assertEquals("field note is new and not optional", payload(Deposit.class, Demanding.class));
+    assertEquals("the payload was text and is an object", payload(String.class, Deposit.class));
+    assertEquals("the payload was nothing and is bytes", payload(void.class, byte[].class));
+    assertEquals("constant TWO of the payload is gone", payload(More.class, Few.class));
+    assertEquals("field deposits.note is gone", payload(ManyMore.class, Many.class));
+    assertEquals("the payload was set and is list", payload(Set.class, List.class));
+    assertEquals("field cents is gone", payload(Event[].class, OtherEvent[].class));
+    assertEquals("type moved of the payload is gone", payload(LaterEvent.class, Event.class));
+  }
+
+  @Test
+  void whatReadsTheSame_isNoDifference() {
+    assertEquals("", payload(Deposit.class, Wider.class));
+    assertEquals("", payload(Deposit.class, Noted.class));
+    assertEquals("", payload(Demanding.class, Noted.class));
+    assertEquals("", payload(Many.class, ManyMore.class));
+  }
+
+  @Test
+  void reply_staysAsItIs() {
+    assertEquals("field note of the reply is new", reply(Deposit.class, Noted.class));
+    assertEquals("field cents of the reply is gone", reply(Deposit.class, Renamed.class));
+    assertEquals("the reply was Double and is Long", reply(double.class, long.class));
+    assertEquals("the reply was Integer and is Long", reply(int.class, Long.class));
+    assertEquals("", reply(int.class, Integer.class));
+  }
+
+  @Test
+  void digest_tellsShapesApart() {
+    int digest = shape(Deposit.class, void.class).digest();
+    assertEquals(digest, shape(Deposit.class, void.class).digest());
+    assertNotEquals(digest, shape(Renamed.class, void.class).digest());
+  }
+
+  private static EarlierPayload reading(Type before, Type now) {
+    return shape(now, void.class).reading(shape(before, void.class)).orElseThrow();
+  }
+
+  private static void assertRead(
+      EarlierPayload reading, String payload, String read, String unseen) {
+    byte[] bytes = payload.getBytes(StandardCharsets.UTF_8);
+    assertEquals(read, new String(reading.read(bytes), StandardCharsets.UTF_8));
+    assertEquals(unseen, reading.unseen(bytes).orElse(""));
+  }
+
+  @Test
+  void newField_isPassedOver_whereOthersDoNotKnowIt() {
+    EarlierPayload reading = reading(Deposit.class, Noted.class);
+    assertRead(reading, "{\"account\":\"a\",\"note\":\"n\"}", "{\"account\":\"a\"}", "field note");
+    for (String same :
+        List.of("{\"account\": \"a\"}", "{\"note\" : null}", "{\"other\" : 1}", "", "null", "{")) {
+      assertRead(reading, same, same, "");
+    }
+  }
+
+  @Test
+  void allElse_staysAsItIsWritten() {
+    assertRead(
+        reading(Weighed.class, WeighedToo.class),
+        "{ \"note\" : \"n\", \"weight\" : -0.0, \"a/~\\\"\" : [1E+2, {}, [true]]}",
+        "{\"weight\":-0.0,\"a/~\\\"\":[1E+2,{},[true]]}",
+        "field note");
+  }
+
+  /** Others pass over it, so that it is in the log. */
+  @Test
+  void numberThatNoParserTakes_isPassedOver() {
+    EarlierPayload reading = reading(Deposit.class, Noted.class);
+    String digits = "7".repeat(2_000);
+    assertRead(
+        reading,
+        "{\"other\":" + digits + ",\"note\":" + digits + "}",
+        "{\"other\":" + digits + "}",
+        "field note");
+  }
+
+  @Test
+  void largeNumber_losesItsHighBits_whereOthersHaveAnInt() {
+    EarlierPayload reading = reading(Deposit.class, Wider.class);
+    assertRead(
+        reading, "{\"cents\":99999999999}", "{\"cents\":1215752191}", "99999999999 in field cents");
+    assertRead(reading, "{\"cents\": 7}", "{\"cents\": 7}", "");
+    for (String text : List.of("2147483648", "-2147483649", "1e999999999")) {
+      String payload = "{\"cents\":\"" + text + "\"}";
+      assertEquals(
+          Optional.of(new BigDecimal(text) + " in field cents"),
+          reading.unseen(payload.getBytes(StandardCharsets.UTF_8)));
+    }
+    for (String known : List.of("\"2147483647\"", "-2147483648", "\"many\"", "true")) {
+      String payload = "{\"cents\":" + known + "}";
+      assertRead(reading, payload, payload, "");
+    }
+  }
+
+  @Test
+  void whatIsWithinListsAndMaps_isPassedOverToo() {
+    EarlierPayload reading = reading(Many.class, ManyMore.class);
+    assertRead(
+        reading,
+        "{\"deposits\":[{\"cents\":1},{\"cents\":2,\"note\":\"n\"}]}",
+        "{\"deposits\":[{\"cents\":1},{\"cents\":2}]}",
+        "field deposits.note");
+    assertEquals(
+        Optional.of("constant \"TWO\""),
+        reading.unseen("{\"numbers\":{\"a\":\"TWO\"}}".getBytes(StandardCharsets.UTF_8)));
+  }
+
+  @Test
+  void newKeysAndTypes_areNotSent_whereOthersDoNotKnowThem() {
+    EarlierPayload keys = reading(Keyed.class, KeyedWider.class);
+    for (Map.Entry<String, String> payload :
+        Map.of(
+                "{'TWO':{'1':'a'}}", "constant \"TWO\"",
+                "{'ONE':{'3000000000':'a'}}", "3000000000 in field names",
+                "{'ONE':{'1':'a'}}", "")
+            .entrySet()) {
+      assertUnseen(payload.getValue(), keys, "{'names':" + payload.getKey() + "}");
+    }
+    EarlierPayload events = reading(Event.class, LaterEvent.class);
+    assertUnseen("", events, "{'kind':'paid','cents':1}");
+    assertUnseen("field note", events, "{'kind':'paid','cents':1,'note':'rent'}");
+    assertUnseen("type moved", events, "{'kind':'moved'}");
+  }
+
+  private static void assertUnseen(String expected, EarlierPayload reading, String payload) {
+    byte[] json = payload.replace('\'', '"').getBytes(StandardCharsets.UTF_8);
+    assertEquals(expected, reading.unseen(json).orElse(""));
+  }
+}

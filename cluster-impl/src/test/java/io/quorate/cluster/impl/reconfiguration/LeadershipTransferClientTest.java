@@ -1,0 +1,75 @@
+/*
+ * Copyright 2026 The Quorate Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.quorate.cluster.impl.reconfiguration;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
+import io.quorate.cluster.ClusterException.Code;
+import io.quorate.cluster.MembershipChangeException;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+/** The leader is n1, and does not always answer. */
+class LeadershipTransferClientTest {
+  private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
+  private volatile String leader = "n1";
+  private int asked;
+
+  @AfterEach
+  void stop() {
+    timer.shutdownNow();
+  }
+
+  /** Fails so many times, after which this node leads whoever may have been asked. */
+  private String transfer(String target, Code failure, int times, String leadsThen)
+      throws Exception {
+    return new LeadershipTransferClient(
+            () -> Optional.of(leader),
+            to -> {
+              asked++;
+              if (asked > times) {
+                return CompletableFuture.completedFuture(to.isEmpty() ? "n3" : to);
+              }
+              leader = leadsThen;
+              return CompletableFuture.failedFuture(new MembershipChangeException(failure, "no"));
+            },
+            new RetryDelay(timer))
+        .to(target)
+        .get(20, TimeUnit.SECONDS);
+  }
+
+  @Test
+  void whatPasses_isTriedAgain() throws Exception {
+    assertEquals("n2", transfer("n2", Code.NO_LEADER, 2, "n1"));
+    assertEquals(3, asked);
+  }
+
+  @Test
+  void lostAnswer_isSeenFromWhoLeads() throws Exception {
+    assertEquals("n2", transfer("n2", Code.UNREACHABLE, 1, "n2"));
+    assertEquals(1, asked);
+  }
+
+  @Test
+  void lostAnswerWithoutATarget_isSeenFromAnotherLeader() throws Exception {
+    assertEquals("n2", transfer("", Code.UNREACHABLE, 1, "n2"));
+    assertEquals(1, asked);
+  }
+
+  @Test
+  void refusal_isFinal() {
+    ExecutionException refused =
+        assertThrows(ExecutionException.class, () -> transfer("n9", Code.UNKNOWN_MEMBER, 9, "n1"));
+    assertEquals(Code.UNKNOWN_MEMBER, ((MembershipChangeException) refused.getCause()).code());
+    assertEquals(1, asked);
+  }
+}

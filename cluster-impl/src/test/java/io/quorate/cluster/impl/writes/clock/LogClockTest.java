@@ -1,0 +1,135 @@
+/*
+ * Copyright 2026 The Quorate Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.quorate.cluster.impl.writes.clock;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** Time in the log of a leader, n1, as its clock and those of n2 and n3 differ. */
+class LogClockTest {
+  private static final List<String> VOTERS = List.of("n1", "n2", "n3");
+  private static final long HOUR = Duration.ofHours(1).toMillis();
+
+  private long real = Instant.parse("2026-01-01T00:00:00Z").toEpochMilli();
+  private long steady;
+  private long wrong;
+  private long logged;
+
+  private final VoterClocks voters =
+      new VoterClocks(
+          "n1",
+          new Clock() {
+            @Override
+            public Instant instant() {
+              return Instant.ofEpochMilli(real + wrong);
+            }
+
+            @Override
+            public ZoneOffset getZone() {
+              return ZoneOffset.UTC;
+            }
+
+            @Override
+            public Clock withZone(java.time.ZoneId zone) {
+              return this;
+            }
+          },
+          () -> steady);
+  private final LogClock clock = new LogClock(() -> logged, voters, () -> steady);
+
+  private void pass(long millis) {
+    real += millis;
+    steady += millis * 1_000_000;
+  }
+
+  /** The others say what their clocks show, this far from the right time. */
+  private void hear(long second, long third) {
+    voters.told("n2", real + second);
+    voters.told("n3", real + third);
+    voters.look(VOTERS);
+  }
+
+  private long write() {
+    logged = clock.millis();
+    return logged - real;
+  }
+
+  @Test
+  void wrongClockOfTheLeader_doesNotCount_andIsToldOf() {
+    hear(0, 0);
+    assertEquals(0, write());
+    wrong = HOUR;
+    pass(1_000);
+    hear(0, 0);
+    assertEquals(0, write());
+    assertEquals(
+        "the clock of n1 is 3600 s ahead of those of most voters; run NTP there",
+        voters.problem().orElseThrow());
+    wrong = -HOUR;
+    hear(0, 0);
+    pass(500);
+    assertEquals(0, write());
+    assertTrue(voters.problem().orElseThrow().contains("3600 s behind"));
+  }
+
+  @Test
+  void afterAWrongJump_timeGoesOnHalfAsFast_untilTheClocksHaveCaughtUp() {
+    logged = real + HOUR;
+    hear(0, 0);
+    assertEquals(HOUR, write());
+    assertTrue(clock.problem().orElseThrow().contains("3600 s ahead"));
+    for (int i = 0; i < 1_000; i++) {
+      pass(1);
+      write();
+    }
+    assertEquals(HOUR - 500, write());
+    pass(2 * HOUR - 1_000);
+    assertEquals(0, write());
+    pass(10);
+    assertEquals(0, write());
+    assertTrue(clock.problem().isEmpty());
+  }
+
+  @Test
+  void downtimeCountsAtOnce_whereMostClocksAgree() {
+    logged = real - 3 * HOUR;
+    assertEquals(-3 * HOUR, write(), "before the others have told");
+    hear(0, -HOUR);
+    assertEquals(0, write());
+  }
+
+  @Test
+  void withoutAgreement_timeGoesOnFromTheLog() {
+    logged = real;
+    hear(HOUR, -HOUR);
+    write();
+    pass(100);
+    assertEquals(0, write());
+    assertTrue(voters.problem().orElseThrow().contains("differ by more than 10 s"));
+  }
+
+  @Test
+  void newClusterOfOne_believesItsClock() {
+    assertEquals(0, write());
+    voters.look(List.of("n1"));
+    pass(5);
+    assertEquals(0, write());
+  }
+
+  @Test
+  void lateMessages_doNotMakeAClockSlow() {
+    hear(0, 0);
+    hear(-30_000, -30_000);
+    assertEquals(0, write());
+    assertTrue(voters.problem().isEmpty());
+  }
+}
