@@ -133,6 +133,11 @@ public interface Cluster extends AutoCloseable {
   /** What this node knows of itself and the cluster now; never waits for another node. */
   ClusterStatus status();
 
+  /** Further facts about this node now, such as its version; never waits for another node. */
+  default StatusDetails statusDetails() {
+    return new StatusDetails() {};
+  }
+
   /** All members of the current view, this node included, ordered by id. */
   List<Member> members();
 

@@ -9,7 +9,8 @@ import java.util.Optional;
 import java.util.UUID;
 
 /**
- * What one node knows of itself and the cluster at one moment.
+ * What one node knows of itself and the cluster at one moment. Callers may construct this record,
+ * so its components are final: further facts are in {@link StatusDetails}.
  *
  * @param clusterName the configured name
  * @param clusterId the identity given when the cluster was formed; empty before this node takes

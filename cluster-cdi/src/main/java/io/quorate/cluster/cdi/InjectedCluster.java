@@ -17,6 +17,7 @@ import io.quorate.cluster.PublishReceipt;
 import io.quorate.cluster.RaftRole;
 import io.quorate.cluster.ReadConsistency;
 import io.quorate.cluster.ReadResult;
+import io.quorate.cluster.StatusDetails;
 import io.quorate.cluster.Subscription;
 import io.quorate.cluster.TopicStatus;
 import io.quorate.cluster.event.ClusterEvent;
@@ -116,6 +117,11 @@ final class InjectedCluster implements Cluster {
         return node.cluster().map(cluster -> cluster.leadership().isLeader()).orElse(false);
       }
     };
+  }
+
+  @Override
+  public StatusDetails statusDetails() {
+    return node.cluster().map(Cluster::statusDetails).orElseGet(Cluster.super::statusDetails);
   }
 
   @Override

@@ -7,7 +7,6 @@ package io.quorate.cluster.impl;
 import io.quorate.cluster.CallOptions;
 import io.quorate.cluster.Cluster;
 import io.quorate.cluster.ClusterAdmin;
-import io.quorate.cluster.ClusterConfig;
 import io.quorate.cluster.ClusterStatus;
 import io.quorate.cluster.EventStart;
 import io.quorate.cluster.Leadership;
@@ -16,91 +15,93 @@ import io.quorate.cluster.PublishOptions;
 import io.quorate.cluster.PublishReceipt;
 import io.quorate.cluster.ReadConsistency;
 import io.quorate.cluster.ReadResult;
+import io.quorate.cluster.StatusDetails;
 import io.quorate.cluster.Subscription;
 import io.quorate.cluster.TopicStatus;
 import io.quorate.cluster.event.ClusterEvent;
+import io.quorate.cluster.event.LeaderChanged;
+import io.quorate.cluster.event.MemberJoined;
+import io.quorate.cluster.impl.consensus.Consensus;
 import io.quorate.cluster.impl.consensus.Peer;
-import io.quorate.cluster.impl.discovery.Sources;
-import io.quorate.cluster.impl.handlers.HandlerRegistry;
+import io.quorate.cluster.impl.consensus.RaftView;
+import io.quorate.cluster.impl.events.EventBus;
+import io.quorate.cluster.impl.leadership.Readiness;
+import io.quorate.cluster.impl.management.NodeDiagnostics;
+import io.quorate.cluster.impl.management.StatusReport;
 import io.quorate.cluster.impl.management.net.HostedServices;
-import io.quorate.cluster.impl.telemetry.NodeMetrics;
-import io.quorate.cluster.impl.threads.Threads;
+import io.quorate.cluster.impl.management.net.ManagementServer;
+import io.quorate.cluster.impl.operations.Operations;
+import io.quorate.cluster.impl.operations.Publisher;
 import io.quorate.cluster.impl.topics.TopicLimits;
+import io.quorate.cluster.impl.topics.TopicTable;
+import io.quorate.cluster.impl.topics.delivery.Delivery;
 import io.quorate.cluster.impl.topics.delivery.DurableSubscribers;
 import io.quorate.cluster.spi.Metric;
 import java.lang.reflect.Type;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** This application's node, as it sees it. */
+/**
+ * The {@link Cluster} that the application holds: each method leads to the part that does the work.
+ */
 final class Node implements Cluster {
-  private final NodeParts parts;
-  private final NodeLifecycle lifecycle;
+  private final String nodeId;
   private final Operations operations;
+  private final Publisher publisher;
+  private final Delivery delivery;
+  private final TopicTable topics;
+  private final DurableSubscribers durableSubscribers;
+  private final Consensus consensus;
+  private final StatusReport report;
+  private final NodeDiagnostics diagnostics;
+  private final EventBus events;
+  private final Readiness readiness;
+  private final ClusterAdmin admin;
+  private final Supplier<List<Metric>> metrics;
+  private final ManagementServer management;
+  private final NodeLifecycle lifecycle;
 
-  private Node(
-      ClusterConfig config,
-      HandlerRegistry handlers,
-      Sources sources,
-      Faults faults,
-      Identity identity,
-      Threads threads) {
-    this.parts = new NodeParts(config, handlers, sources, faults, identity, threads, this);
-    this.lifecycle = new NodeLifecycle(parts);
-    this.operations = new Operations(parts, lifecycle);
-  }
-
-  /** Makes a node and starts it; what was opened is closed when it cannot be. */
-  static Node start(
-      ClusterConfig config,
-      HandlerRegistry handlers,
-      Sources sources,
-      Faults faults,
-      Threads threads) {
-    Identity identity;
-    try {
-      identity = Identity.open(config);
-    } catch (RuntimeException e) {
-      sources.close();
-      handlers.close();
-      throw e;
-    }
-    return start(config, handlers, sources, faults, identity, threads);
-  }
-
-  private static Node start(
-      ClusterConfig config,
-      HandlerRegistry handlers,
-      Sources sources,
-      Faults faults,
-      Identity identity,
-      Threads threads) {
-    Node node;
-    try {
-      new KnownShapes(config).check(identity.node().clusterUuid(), handlers);
-      node = new Node(config, handlers, sources, faults, identity, threads);
-    } catch (RuntimeException e) {
-      sources.close();
-      threads.close();
-      identity.close();
-      handlers.close();
-      throw e;
-    }
-    node.start();
-    return node;
-  }
-
-  private void start() {
-    operations.answer(parts.calls());
-    lifecycle.start();
+  Node(
+      String nodeId,
+      Operations operations,
+      Publisher publisher,
+      Delivery delivery,
+      TopicTable topics,
+      DurableSubscribers durableSubscribers,
+      Consensus consensus,
+      StatusReport report,
+      NodeDiagnostics diagnostics,
+      EventBus events,
+      Readiness readiness,
+      ClusterAdmin admin,
+      Supplier<List<Metric>> metrics,
+      ManagementServer management,
+      NodeLifecycle lifecycle) {
+    this.nodeId = nodeId;
+    this.operations = operations;
+    this.publisher = publisher;
+    this.delivery = delivery;
+    this.topics = topics;
+    this.durableSubscribers = durableSubscribers;
+    this.consensus = consensus;
+    this.report = report;
+    this.diagnostics = diagnostics;
+    this.events = events;
+    this.readiness = readiness;
+    this.admin = admin;
+    this.metrics = metrics;
+    this.management = management;
+    this.lifecycle = lifecycle;
   }
 
   @Override
   public String nodeId() {
-    return parts.nodeId();
+    return nodeId;
   }
 
   @Override
@@ -122,22 +123,22 @@ final class Node implements Cluster {
   @Override
   public CompletionStage<PublishReceipt> publish(
       String topic, @Nullable Object payload, PublishOptions options) {
-    return parts.publications().publish(topic, payload, options);
+    return publisher.publish(topic, payload, options);
   }
 
   @Override
   public List<TopicStatus> topics() {
-    return parts.delivery().status();
+    return delivery.status();
   }
 
   /** The limits that are in force. */
   TopicLimits topicLimits() {
-    return parts.state().tables().topics().limits();
+    return topics.limits();
   }
 
   /** Subscribers outside the cluster. */
   DurableSubscribers durableSubscribers() {
-    return parts.durableSubscribers();
+    return durableSubscribers;
   }
 
   @Override
@@ -145,55 +146,68 @@ final class Node implements Cluster {
     return new Leadership() {
       @Override
       public Optional<String> leaderId() {
-        return parts.consensus().view().leader().map(Peer::nodeId);
+        return consensus.view().leader().map(Peer::nodeId);
       }
 
       @Override
       public long term() {
-        return parts.consensus().view().term();
+        return consensus.view().term();
       }
 
       @Override
       public boolean isLeader() {
-        return parts.consensus().view().leaderReady();
+        return consensus.view().leaderReady();
       }
     };
   }
 
   @Override
   public ClusterStatus status() {
-    return parts.report().status();
+    return report.status();
+  }
+
+  @Override
+  public StatusDetails statusDetails() {
+    return diagnostics.details();
   }
 
   @Override
   public List<Member> members() {
-    return parts.report().members(parts.consensus().view());
+    return report.members(consensus.view());
   }
 
   @Override
   public Subscription subscribe(Consumer<? super ClusterEvent> subscriber, EventStart start) {
-    return lifecycle.subscribe(subscriber, start);
+    List<ClusterEvent> first = new ArrayList<>();
+    if (start == EventStart.CURRENT_STATE) {
+      RaftView view = consensus.view();
+      report.seen(view).forEach(member -> first.add(new MemberJoined(member)));
+      LeaderChanged seen =
+          new LeaderChanged(Optional.empty(), view.leader().map(Peer::nodeId), view.term());
+      return events.subscribeWithLeader(subscriber, first, seen);
+    }
+    return events.subscribe(subscriber, first);
   }
 
   @Override
   public CompletionStage<Void> ready() {
-    return lifecycle.ready();
+    return readiness.ready();
   }
 
   @Override
   public ClusterAdmin admin() {
-    return parts.changes();
+    return admin;
   }
 
   @Override
   public List<Metric> metrics() {
-    return NodeMetrics.flat(parts.counters(), new NodeFigures(parts));
+    return metrics.get();
   }
 
   @Override
   public <T> T unwrap(Class<T> type) {
     return type == HostedServices.class
-        ? type.cast(lifecycle.hostedServices())
+        ? type.cast(management.hosted())
         : Cluster.super.unwrap(type);
   }
 

@@ -8,9 +8,11 @@ import io.quorate.cluster.Cluster;
 import io.quorate.cluster.ClusterBuilder;
 import io.quorate.cluster.ClusterConfig;
 import io.quorate.cluster.ConfigKeys;
-import io.quorate.cluster.impl.consensus.EngineLocals;
+import io.quorate.cluster.impl.consensus.NettyThreadLocals;
 import io.quorate.cluster.impl.discovery.Sources;
 import io.quorate.cluster.impl.handlers.HandlerRegistry;
+import io.quorate.cluster.impl.storage.KnownShapes;
+import io.quorate.cluster.impl.storage.NodeIdentity;
 import io.quorate.cluster.impl.telemetry.logging.LogLevels;
 import io.quorate.cluster.impl.threads.Threads;
 import io.quorate.cluster.spi.CallScope;
@@ -92,10 +94,33 @@ final class NodeBuilder implements ClusterBuilder {
     caller.setContextClassLoader(NodeBuilder.class.getClassLoader());
     try {
       HandlerRegistry handlers = handlers(sources);
-      return Node.start(checked, handlers, sources, Faults.fromSystemProperties(), threads);
+      return wire(checked, handlers, sources, threads).start();
     } finally {
       caller.setContextClassLoader(application);
-      EngineLocals.release();
+      NettyThreadLocals.release();
+    }
+  }
+
+  /** Opens the data directory and constructs the node; closes what is open if that fails. */
+  private static NodeWiring wire(
+      ClusterConfig config, HandlerRegistry handlers, Sources sources, Threads threads) {
+    NodeIdentity identity = null;
+    try {
+      identity = NodeIdentity.open(config);
+      new KnownShapes(config).check(identity.node().clusterUuid(), handlers);
+      return new NodeWiring(
+          new NodeSettings(config, identity, TestFaults.fromSystemProperties()),
+          handlers,
+          sources,
+          threads);
+    } catch (RuntimeException e) {
+      sources.close();
+      threads.close();
+      if (identity != null) {
+        identity.close();
+      }
+      handlers.close();
+      throw e;
     }
   }
 

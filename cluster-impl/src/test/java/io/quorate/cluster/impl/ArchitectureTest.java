@@ -8,11 +8,19 @@ import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPac
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideOutsideOfPackage;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
+import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 
 /** The directions of dependencies that the design fixes. */
 @AnalyzeClasses(
@@ -76,7 +84,32 @@ class ArchitectureTest {
 
   @ArchTest
   static final ArchRule partsHaveNoCycles =
-      slices().matching(IMPL + ".(*)..").should().beFreeOfCycles();
+      slices().matching(IMPL + ".(**)").should().beFreeOfCycles();
+
+  /** The wiring knows every part, so a class that had it could reach all of them. */
+  @ArchTest
+  static final ArchRule noPartIsGivenTheWiring =
+      noClasses()
+          .that()
+          .haveSimpleNameNotEndingWith("Wiring")
+          .and()
+          .doNotBelongToAnyOf(NodeBuilder.class)
+          .should()
+          .dependOnClassesThat()
+          .haveSimpleNameEndingWith("Wiring");
+
+  @Test
+  void noFile_isLongerThan300Lines() throws IOException {
+    List<Path> tooLong = new ArrayList<>();
+    try (Stream<Path> files = Files.walk(Path.of("src"))) {
+      for (Path file : files.filter(path -> path.toString().endsWith(".java")).toList()) {
+        if (Files.readAllLines(file).size() > 300) {
+          tooLong.add(file);
+        }
+      }
+    }
+    assertEquals(List.of(), tooLong, "split these by concept");
+  }
 
   private static ArchRule only(String owner, String... engines) {
     return noClasses()

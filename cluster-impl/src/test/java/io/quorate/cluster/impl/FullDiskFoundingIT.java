@@ -10,7 +10,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.cluster.Cluster;
+import io.quorate.cluster.impl.bootstrap.BootstrapStatus;
 import io.quorate.cluster.impl.format.NodeFile;
+import io.quorate.cluster.impl.storage.ClusterIdRecorder;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -66,7 +68,7 @@ class FullDiskFoundingIT {
 
   private void charterCannotBeKept(String id) throws Exception {
     Path obstacle = inTheWay(id, "charter");
-    try (LogLines lines = new LogLines(FoundingWait.class.getName())) {
+    try (LogLines lines = new LogLines(BootstrapStatus.class.getName())) {
       startThree();
       await()
           .during(A_WHILE)
@@ -121,7 +123,7 @@ class FullDiskFoundingIT {
   @Test
   void oneThatBootstraps_saysSo_once_andFormsLater() throws Exception {
     Path obstacle = inTheWay("n1", "charter");
-    try (LogLines lines = new LogLines(FoundingWait.class.getName())) {
+    try (LogLines lines = new LogLines(BootstrapStatus.class.getName())) {
       cluster.start("n1", builder -> TestCluster.alone(builder).bootstrap(true));
       await()
           .during(A_WHILE)
@@ -134,7 +136,7 @@ class FullDiskFoundingIT {
 
   @Test
   void nodeThatCannotKeepItsCluster_saysSo_once_andKeepsAndAnnouncesItLater() throws Exception {
-    try (LogLines lines = new LogLines(Belonging.class.getName())) {
+    try (LogLines lines = new LogLines(ClusterIdRecorder.class.getName())) {
       cluster.set("quorate.bootstrap-expect", "3");
       cluster.start("n1");
       Path obstacle = inTheWay("n1", "node.json");

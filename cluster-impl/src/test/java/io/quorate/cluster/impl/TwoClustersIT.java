@@ -15,6 +15,7 @@ import io.quorate.cluster.Cluster;
 import io.quorate.cluster.Member;
 import io.quorate.cluster.ReadConsistency;
 import io.quorate.cluster.Suffrage;
+import io.quorate.cluster.impl.bootstrap.ForeignClusters;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;

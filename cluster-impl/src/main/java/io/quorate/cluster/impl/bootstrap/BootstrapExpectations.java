@@ -14,12 +14,14 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * How those that are seen fit one that expects so many. Who expects none is no candidate. Who
- * expects another number could found another cluster: nobody founds while both see each other. Who
- * tells nothing, an older version, counts as a candidate until it refuses.
+ * Compares this node's {@code quorate.bootstrap-expect} with that of the nodes it sees.
+ *
+ * <p>A node without the setting is not a candidate. A node with a different count could form a
+ * second cluster, so neither bootstraps while they see each other. An older version announces no
+ * count, and is a candidate until it refuses.
  *
  * @param expected more than zero
- * @param seen all that are seen, the one that looks included
+ * @param seen all that are seen, this node included
  */
 public record BootstrapExpectations(int expected, List<ObservedNode> seen) {
   /** Copies. */
@@ -27,18 +29,18 @@ public record BootstrapExpectations(int expected, List<ObservedNode> seen) {
     seen = List.copyOf(seen);
   }
 
-  /** Who may be a founder, the lowest ids first. */
+  /** The nodes that may become initial voters, lowest id first. */
   Stream<InitialVoter> candidates() {
     return seen.stream()
         .filter(ObservedNode::votes)
         .filter(member -> member.expects().orElse(expected) == expected)
-        .map(ObservedNode::founder)
-        .filter(founder -> !founder.raftAddress().isEmpty())
+        .map(ObservedNode::asVoter)
+        .filter(voter -> !voter.raftAddress().isEmpty())
         .sorted(Comparator.comparing(InitialVoter::nodeId));
   }
 
-  /** Whether someone that is in no cluster may found one with another number of nodes. */
-  boolean differ() {
+  /** Whether a node outside any cluster expects a different count. */
+  boolean hasConflict() {
     return seen.stream().anyMatch(this::expectsOther);
   }
 
@@ -47,9 +49,9 @@ public record BootstrapExpectations(int expected, List<ObservedNode> seen) {
     return seen.stream().anyMatch(member -> member.clusterId().isPresent());
   }
 
-  /** Whether one that forms a cluster alone makes no second one with it. */
+  /** Whether this node can form a cluster alone without creating a second one. */
   public boolean mayFormAlone() {
-    return !clusterSeen() && !differ();
+    return !clusterSeen() && !hasConflict();
   }
 
   private boolean expectsOther(ObservedNode member) {
@@ -66,14 +68,14 @@ public record BootstrapExpectations(int expected, List<ObservedNode> seen) {
     if (clusterSeen()) {
       return Optional.empty();
     }
-    return Optional.of(differ() ? conflict(nodeId) : missing(nodeId));
+    return Optional.of(hasConflict() ? conflict(nodeId) : missing(nodeId));
   }
 
   /** Who expects another number, and which. */
   public String others() {
     return seen.stream()
         .filter(this::expectsOther)
-        .map(member -> member.founder().nodeId() + " expects " + member.expects().orElse(0))
+        .map(member -> member.asVoter().nodeId() + " expects " + member.expects().orElse(0))
         .sorted()
         .collect(Collectors.joining(", "));
   }
@@ -116,7 +118,7 @@ public record BootstrapExpectations(int expected, List<ObservedNode> seen) {
   private String names(Predicate<ObservedNode> which) {
     return seen.stream()
         .filter(which)
-        .map(member -> member.founder().nodeId())
+        .map(member -> member.asVoter().nodeId())
         .sorted()
         .collect(Collectors.joining(", "));
   }

@@ -7,29 +7,29 @@ package io.quorate.cluster.impl.bootstrap;
 import java.nio.ByteBuffer;
 import java.util.UUID;
 
-/** What founders tell each other. */
+/** The messages of {@link BootstrapProtocol}. */
 public sealed interface BootstrapMessage {
-  /** Will you found this cluster? From the proposer. */
-  record Propose(BootstrapProposal charter) implements BootstrapMessage {}
+  /** The proposer asks a node to be an initial voter. */
+  record Propose(BootstrapProposal proposal) implements BootstrapMessage {}
 
-  /** I will, and found no other. */
+  /** The sender has stored the proposal, and will accept no other. */
   record Accept(UUID clusterId) implements BootstrapMessage {}
 
-  /** I will not: I hold another charter, or am told to found none, or not with so many. */
+  /** The sender holds another proposal, or is not set to bootstrap with this many voters. */
   record Refuse(UUID clusterId, boolean holdsAnother) implements BootstrapMessage {}
 
-  /** Do you still propose this? To the proposer. */
+  /** A voter asks the proposer whether the proposal still stands. */
   record Ask(UUID clusterId) implements BootstrapMessage {}
 
-  /** I do not propose this any more. */
+  /** The proposer has given up the proposal. */
   record Withdraw(UUID clusterId) implements BootstrapMessage {}
 
-  /** The form in which it travels. */
+  /** The wire format. */
   default byte[] encode() {
     return switch (this) {
       case Propose propose -> {
-        byte[] charter = propose.charter().encode();
-        yield ByteBuffer.allocate(1 + charter.length).put((byte) 1).put(charter).array();
+        byte[] proposal = propose.proposal().encode();
+        yield ByteBuffer.allocate(1 + proposal.length).put((byte) 1).put(proposal).array();
       }
       case Accept accept -> encode((byte) 2, accept.clusterId());
       case Refuse refuse -> encode((byte) (refuse.holdsAnother() ? 3 : 4), refuse.clusterId());
@@ -55,9 +55,9 @@ public sealed interface BootstrapMessage {
     ByteBuffer in = ByteBuffer.wrap(bytes);
     byte kind = in.hasRemaining() ? in.get() : 0;
     if (kind == 1) {
-      byte[] charter = new byte[in.remaining()];
-      in.get(charter);
-      return new Propose(BootstrapProposal.decode(charter));
+      byte[] proposal = new byte[in.remaining()];
+      in.get(proposal);
+      return new Propose(BootstrapProposal.decode(proposal));
     }
     if (in.remaining() != 16) {
       throw new IllegalArgumentException("a founder's message has " + bytes.length + " bytes");

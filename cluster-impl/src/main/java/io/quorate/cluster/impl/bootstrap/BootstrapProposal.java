@@ -14,29 +14,31 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
 
-/**
- * A cluster that is to be: its id, who proposes it, and its first voters, the proposer among them.
- */
-public record BootstrapProposal(UUID clusterId, String proposer, List<InitialVoter> founders) {
+/** A proposed cluster: its id, its proposer, and its initial voters, the proposer among them. */
+public record BootstrapProposal(UUID clusterId, String proposer, List<InitialVoter> voters) {
   private static final byte FORMAT = 1;
-  private static final int MAX_FOUNDERS = 15;
+  private static final int MAX_VOTERS = 15;
 
   /** Copies. */
   public BootstrapProposal {
-    founders = List.copyOf(founders);
+    voters = List.copyOf(voters);
   }
 
-  /** Whether this storage of this node is one of the founders. */
-  public boolean names(String nodeId, String incarnation) {
-    return founders.stream()
+  /** The node ids of the initial voters. */
+  List<String> voterIds() {
+    return voters.stream().map(InitialVoter::nodeId).toList();
+  }
+
+  /** Whether this incarnation of a node is an initial voter. */
+  public boolean hasVoter(String nodeId, String incarnation) {
+    return voters.stream()
         .anyMatch(
-            founder ->
-                founder.nodeId().equals(nodeId) && founder.incarnation().equals(incarnation));
+            voter -> voter.nodeId().equals(nodeId) && voter.incarnation().equals(incarnation));
   }
 
-  /** Whether it is this storage's alone. */
+  /** Whether this incarnation of a node is the only initial voter. */
   public boolean isAlone(String nodeId, String incarnation) {
-    return founders.size() == 1 && names(nodeId, incarnation);
+    return voters.size() == 1 && hasVoter(nodeId, incarnation);
   }
 
   /** The form in files and messages. */
@@ -47,11 +49,11 @@ public record BootstrapProposal(UUID clusterId, String proposer, List<InitialVot
       out.writeLong(clusterId.getMostSignificantBits());
       out.writeLong(clusterId.getLeastSignificantBits());
       out.writeUTF(proposer);
-      out.writeByte(founders.size());
-      for (InitialVoter founder : founders) {
-        out.writeUTF(founder.nodeId());
-        out.writeUTF(founder.incarnation());
-        out.writeUTF(founder.raftAddress());
+      out.writeByte(voters.size());
+      for (InitialVoter voter : voters) {
+        out.writeUTF(voter.nodeId());
+        out.writeUTF(voter.incarnation());
+        out.writeUTF(voter.raftAddress());
       }
     } catch (IOException e) {
       throw new UncheckedIOException(e);
@@ -73,17 +75,17 @@ public record BootstrapProposal(UUID clusterId, String proposer, List<InitialVot
       UUID clusterId = new UUID(in.readLong(), in.readLong());
       String proposer = in.readUTF();
       int count = in.readUnsignedByte();
-      if (count == 0 || count > MAX_FOUNDERS) {
+      if (count == 0 || count > MAX_VOTERS) {
         throw new IOException(count + " founders");
       }
-      List<InitialVoter> founders = new ArrayList<>();
+      List<InitialVoter> voters = new ArrayList<>();
       for (int i = 0; i < count; i++) {
-        founders.add(new InitialVoter(in.readUTF(), in.readUTF(), in.readUTF()));
+        voters.add(new InitialVoter(in.readUTF(), in.readUTF(), in.readUTF()));
       }
       if (in.available() > 0) {
         throw new IOException(in.available() + " bytes are left");
       }
-      return new BootstrapProposal(clusterId, proposer, founders);
+      return new BootstrapProposal(clusterId, proposer, voters);
     } catch (IOException e) {
       throw new IllegalArgumentException("not the charter of a cluster: " + e.getMessage(), e);
     }

@@ -16,18 +16,17 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One node's part in founding. Of those seen that expect the same number, the lowest ids are the
- * founders and the lowest of them proposes. A founder accepts durably, and one charter only; when
- * all have, the proposer opens the log, and each founder that sees a member of the cluster it has
- * accepted opens its own. Until then the proposer can withdraw, which it does when a founder holds
- * another charter or another cluster is seen, and nobody else can: an acceptance binds as long as
- * its proposer is away. Confined to one thread.
+ * One node's part in the two-phase commit that forms a cluster. Confined to one thread.
+ *
+ * <p>{@link InitialVoterSelection} picks the voters and the proposer. Each voter accepts one
+ * proposal only, and stores it durably. When all have accepted, the proposer opens its log; the
+ * others open theirs when they see a member of that cluster.
+ *
+ * <p>Until then the proposer withdraws if a voter refuses or another cluster is seen. No other node
+ * can withdraw, so a voter stays bound while its proposer is down.
  */
 public final class BootstrapProtocol {
   private static final Logger LOG = LoggerFactory.getLogger(BootstrapProtocol.class);
-
-  /** How long the same founders must be seen before one of them proposes. */
-  static final Duration STEADY = Duration.ofSeconds(1);
 
   /** How often an unanswered message is sent again. */
   public static final Duration REPEAT = Duration.ofMillis(500);
@@ -35,171 +34,149 @@ public final class BootstrapProtocol {
   private final String nodeId;
   private final String incarnation;
   private final int expected;
-  private final ProposalStore charters;
-  private final BootstrapTransport peers;
+  private final ProposalStore store;
+  private final BootstrapTransport transport;
   private final Supplier<UUID> ids;
   private final Set<String> acceptedBy = new HashSet<>();
   private final ProposalRefusals refusals = new ProposalRefusals();
-  private List<InitialVoter> candidates = List.of();
-  private long candidatesSince;
+  private final InitialVoterSelection selection;
   private long nextSend;
-  private long lastLook;
+  private long lastTick;
   private List<String> proposedTo = List.of();
   private boolean formed;
 
   /**
    * The part of this node.
    *
-   * @param expected how many found a cluster; zero accepts no charter, and keeps to one that was
-   *     accepted before
+   * @param expected the number of initial voters; zero accepts no proposal, and keeps to one that
+   *     was accepted before
    */
   public BootstrapProtocol(
       String nodeId,
       String incarnation,
       int expected,
-      ProposalStore charters,
-      BootstrapTransport peers,
+      ProposalStore store,
+      BootstrapTransport transport,
       Supplier<UUID> ids) {
     this.nodeId = nodeId;
     this.incarnation = incarnation;
     this.expected = expected;
-    this.charters = charters;
-    this.peers = peers;
+    this.store = store;
+    this.transport = transport;
     this.ids = ids;
+    this.selection = new InitialVoterSelection(nodeId, expected, refusals);
   }
 
-  /** Looks, while this node is in no cluster. */
-  public void look(long nowNanos) {
-    lastLook = nowNanos;
+  /** Advances the protocol; called periodically while this node is in no cluster. */
+  public void tick(long nowNanos) {
+    lastTick = nowNanos;
     if (formed) {
       return;
     }
-    Optional<BootstrapProposal> accepted = charters.accepted();
+    Optional<BootstrapProposal> accepted = store.accepted();
     if (accepted.filter(this::isOutdated).isPresent()) {
-      // Whoever still counts on it is told so when it asks.
-      charters.withdraw();
+      // A voter that still holds it gets a Withdraw in reply to its next Ask.
+      store.withdraw();
       accepted = Optional.empty();
     }
     if (accepted.isEmpty()) {
       if (expected > 0) {
-        propose(nowNanos);
+        selection.select(transport.seen(), nowNanos).ifPresent(voters -> propose(voters, nowNanos));
       }
-    } else if (exists(accepted.get())) {
+    } else if (clusterExists(accepted.get())) {
       form(accepted.get());
-    } else if (isProposed(accepted.get().clusterId()) && yieldsToAnother(accepted.get())) {
+    } else if (isProposed(accepted.get().clusterId()) && withdrawForOtherCluster(accepted.get())) {
       return;
     } else if (nowNanos - nextSend >= 0) {
       nextSend = nowNanos + REPEAT.toNanos();
       if (accepted.get().proposer().equals(nodeId)) {
-        remind(accepted.get());
+        sendProposal(accepted.get());
       } else {
-        peers.send(accepted.get().proposer(), new BootstrapMessage.Ask(accepted.get().clusterId()));
+        transport.send(
+            accepted.get().proposer(), new BootstrapMessage.Ask(accepted.get().clusterId()));
       }
     }
   }
 
-  /** Of storage that was lost since, or proposed by this node when it expected another number. */
-  private boolean isOutdated(BootstrapProposal charter) {
-    return !charter.names(nodeId, incarnation)
-        || (charter.proposer().equals(nodeId)
-            && charter.founders().size() != expected
-            && !exists(charter));
+  /** Accepted by an earlier incarnation, or proposed here with a different expected count. */
+  private boolean isOutdated(BootstrapProposal proposal) {
+    return !proposal.hasVoter(nodeId, incarnation)
+        || (proposal.proposer().equals(nodeId)
+            && proposal.voters().size() != expected
+            && !clusterExists(proposal));
   }
 
-  private boolean exists(BootstrapProposal charter) {
-    return peers.seen().stream()
-        .anyMatch(seen -> seen.clusterId().equals(Optional.of(charter.clusterId())));
+  private boolean clusterExists(BootstrapProposal proposal) {
+    return transport.seen().stream()
+        .anyMatch(seen -> seen.clusterId().equals(Optional.of(proposal.clusterId())));
   }
 
-  private void propose(long nowNanos) {
-    BootstrapExpectations expectations = new BootstrapExpectations(expected, peers.seen());
-    List<InitialVoter> lowest =
-        expectations
-            .candidates()
-            .filter(founder -> !refusals.leavesOut(founder, nowNanos))
-            .limit(expected)
-            .toList();
-    // While numbers differ nothing is steady.
-    if (expectations.differ() || !lowest.equals(candidates)) {
-      candidates = lowest;
-      candidatesSince = nowNanos;
+  private void propose(List<InitialVoter> voters, long nowNanos) {
+    BootstrapProposal proposal = new BootstrapProposal(ids.get(), nodeId, voters);
+    store.accept(proposal);
+    if (!proposal.voterIds().equals(proposedTo)) {
+      LOG.debug("{}: proposes cluster {} of {}", nodeId, proposal.clusterId(), proposal.voterIds());
     }
-    if (refusals.pauses(nowNanos)
-        || expectations.clusterSeen()
-        || lowest.size() < expected
-        || !lowest.get(0).nodeId().equals(nodeId)
-        || nowNanos - candidatesSince < STEADY.toNanos()) {
-      return;
-    }
-    BootstrapProposal charter = new BootstrapProposal(ids.get(), nodeId, lowest);
-    charters.accept(charter);
-    if (!names(charter).equals(proposedTo)) {
-      LOG.debug("{}: proposes cluster {} of {}", nodeId, charter.clusterId(), names(charter));
-    }
-    proposedTo = names(charter);
+    proposedTo = proposal.voterIds();
     acceptedBy.clear();
     acceptedBy.add(nodeId);
     nextSend = nowNanos + REPEAT.toNanos();
-    remind(charter);
+    sendProposal(proposal);
   }
 
-  private static List<String> names(BootstrapProposal charter) {
-    return charter.founders().stream().map(InitialVoter::nodeId).toList();
-  }
-
-  private void remind(BootstrapProposal charter) {
+  private void sendProposal(BootstrapProposal proposal) {
     acceptedBy.add(nodeId);
-    for (InitialVoter founder : charter.founders()) {
-      if (!acceptedBy.contains(founder.nodeId()) || !isSeen(founder)) {
-        peers.send(founder.nodeId(), new BootstrapMessage.Propose(charter));
+    for (InitialVoter voter : proposal.voters()) {
+      if (!acceptedBy.contains(voter.nodeId()) || !isSeen(voter)) {
+        transport.send(voter.nodeId(), new BootstrapMessage.Propose(proposal));
       }
     }
-    formWhenAllHaveAccepted(charter);
+    formWhenAllHaveAccepted(proposal);
   }
 
-  /** The proposer may take its time: it waits for those that may be founding another cluster. */
-  private void formWhenAllHaveAccepted(BootstrapProposal charter) {
-    if (acceptedBy.containsAll(names(charter))
-        && !yieldsToAnother(charter)
-        && charter.founders().stream().allMatch(this::isSeen)
-        && !new BootstrapExpectations(charter.founders().size(), peers.seen()).differ()) {
-      form(charter);
+  /** Also waits for nodes that may be forming another cluster. */
+  private void formWhenAllHaveAccepted(BootstrapProposal proposal) {
+    if (acceptedBy.containsAll(proposal.voterIds())
+        && !withdrawForOtherCluster(proposal)
+        && proposal.voters().stream().allMatch(this::isSeen)
+        && !new BootstrapExpectations(proposal.voters().size(), transport.seen()).hasConflict()) {
+      form(proposal);
     }
   }
 
   /**
-   * One that is out of sight may have come into another cluster since it has accepted, and one with
-   * other storage has lost what it has accepted: it refuses when it is asked again.
+   * An unseen voter may have joined another cluster since it accepted. A new incarnation has lost
+   * what it accepted, and refuses when asked again.
    */
-  private boolean isSeen(InitialVoter founder) {
-    return peers.seen().stream()
-        .map(ObservedNode::founder)
-        .anyMatch(seen -> seen.isSameStorage(founder));
+  private boolean isSeen(InitialVoter voter) {
+    return transport.seen().stream()
+        .map(ObservedNode::asVoter)
+        .anyMatch(seen -> seen.isSameStorage(voter));
   }
 
-  /** A cluster that is there goes before one that is not yet. */
-  private boolean yieldsToAnother(BootstrapProposal charter) {
+  /** Withdraws the proposal if another cluster already exists; returns whether it did. */
+  private boolean withdrawForOtherCluster(BootstrapProposal proposal) {
     Optional<ObservedNode> other =
-        peers.seen().stream()
+        transport.seen().stream()
             .filter(
-                seen -> seen.clusterId().filter(id -> !id.equals(charter.clusterId())).isPresent())
+                seen -> seen.clusterId().filter(id -> !id.equals(proposal.clusterId())).isPresent())
             .findFirst();
     other.ifPresent(
         seen -> {
           LOG.debug(
               "{}: withdraws cluster {}: {} is in cluster {}",
               nodeId,
-              charter.clusterId(),
-              seen.founder().nodeId(),
+              proposal.clusterId(),
+              seen.asVoter().nodeId(),
               seen.clusterId().orElseThrow());
-          withdraw(charter);
+          withdraw(proposal);
         });
     return other.isPresent();
   }
 
-  private void form(BootstrapProposal charter) {
-    peers.form(charter);
-    LOG.info("{}: forms cluster {} of {}", nodeId, charter.clusterId(), names(charter));
+  private void form(BootstrapProposal proposal) {
+    transport.form(proposal);
+    LOG.info("{}: forms cluster {} of {}", nodeId, proposal.clusterId(), proposal.voterIds());
     formed = true;
   }
 
@@ -209,95 +186,97 @@ public final class BootstrapProtocol {
   }
 
   /**
-   * Hears a message.
+   * Handles a message from another node.
    *
    * @param cluster the cluster that this node is in
    */
-  public void heard(String from, BootstrapMessage message, Optional<UUID> cluster) {
+  public void onMessage(String from, BootstrapMessage message, Optional<UUID> cluster) {
     switch (message) {
-      case BootstrapMessage.Propose propose -> peers.send(from, answer(propose.charter(), cluster));
-      case BootstrapMessage.Accept accept -> accepted(from, accept.clusterId(), cluster);
-      case BootstrapMessage.Refuse refuse -> refused(from, refuse, cluster);
+      case BootstrapMessage.Propose propose ->
+          transport.send(from, onPropose(propose.proposal(), cluster));
+      case BootstrapMessage.Accept accept -> onAccept(from, accept.clusterId(), cluster);
+      case BootstrapMessage.Refuse refuse -> onRefuse(from, refuse, cluster);
       case BootstrapMessage.Ask ask -> {
         boolean stands =
             cluster.equals(Optional.of(ask.clusterId())) || isProposed(ask.clusterId());
         if (!stands) {
-          peers.send(from, new BootstrapMessage.Withdraw(ask.clusterId()));
+          transport.send(from, new BootstrapMessage.Withdraw(ask.clusterId()));
         }
       }
-      case BootstrapMessage.Withdraw withdraw -> withdrawn(from, withdraw.clusterId(), cluster);
+      case BootstrapMessage.Withdraw withdraw -> onWithdraw(from, withdraw.clusterId(), cluster);
     }
   }
 
-  private BootstrapMessage answer(BootstrapProposal charter, Optional<UUID> cluster) {
-    if (cluster.equals(Optional.of(charter.clusterId()))) {
-      return new BootstrapMessage.Accept(charter.clusterId());
+  private BootstrapMessage onPropose(BootstrapProposal proposal, Optional<UUID> cluster) {
+    if (cluster.equals(Optional.of(proposal.clusterId()))) {
+      return new BootstrapMessage.Accept(proposal.clusterId());
     }
-    boolean willing = expected == charter.founders().size() && charter.names(nodeId, incarnation);
+    boolean willing =
+        expected == proposal.voters().size() && proposal.hasVoter(nodeId, incarnation);
     if (cluster.isPresent() || !willing) {
-      return new BootstrapMessage.Refuse(charter.clusterId(), false);
+      return new BootstrapMessage.Refuse(proposal.clusterId(), false);
     }
-    Optional<BootstrapProposal> held = charters.accepted();
-    if (held.isPresent() && !held.get().equals(charter)) {
-      return new BootstrapMessage.Refuse(charter.clusterId(), true);
+    Optional<BootstrapProposal> held = store.accepted();
+    if (held.isPresent() && !held.get().equals(proposal)) {
+      return new BootstrapMessage.Refuse(proposal.clusterId(), true);
     }
     if (held.isEmpty()) {
-      charters.accept(charter);
+      store.accept(proposal);
     }
-    return new BootstrapMessage.Accept(charter.clusterId());
+    return new BootstrapMessage.Accept(proposal.clusterId());
   }
 
   private boolean isProposed(UUID clusterId) {
-    return charters
+    return store
         .accepted()
         .filter(held -> held.proposer().equals(nodeId) && held.clusterId().equals(clusterId))
         .isPresent();
   }
 
-  private void accepted(String from, UUID clusterId, Optional<UUID> cluster) {
+  private void onAccept(String from, UUID clusterId, Optional<UUID> cluster) {
     if (!formed && cluster.isEmpty() && isProposed(clusterId)) {
       acceptedBy.add(from);
-      refusals.hasAccepted(from);
-      formWhenAllHaveAccepted(charters.accepted().orElseThrow());
+      refusals.onAccepted(from);
+      formWhenAllHaveAccepted(store.accepted().orElseThrow());
     }
   }
 
-  private void refused(String from, BootstrapMessage.Refuse refuse, Optional<UUID> cluster) {
+  private void onRefuse(String from, BootstrapMessage.Refuse refuse, Optional<UUID> cluster) {
     if (formed || cluster.isPresent() || !isProposed(refuse.clusterId())) {
       return;
     }
-    BootstrapProposal charter = charters.accepted().orElseThrow();
-    if (refusals.isNew(from, refuse.holdsAnother())) {
-      LOG.debug("{}: withdraws cluster {}: {}", nodeId, charter.clusterId(), refusals.last());
+    BootstrapProposal proposal = store.accepted().orElseThrow();
+    if (refusals.record(from, refuse.holdsAnother())) {
+      LOG.debug("{}: withdraws cluster {}: {}", nodeId, proposal.clusterId(), refusals.last());
     }
     if (refuse.holdsAnother()) {
-      refusals.holdsAnother(lastLook);
+      refusals.backOff(lastTick);
     } else {
-      charter.founders().stream()
-          .filter(founder -> founder.nodeId().equals(from))
-          .forEach(founder -> refusals.leaveOut(founder, lastLook));
+      proposal.voters().stream()
+          .filter(voter -> voter.nodeId().equals(from))
+          .forEach(voter -> refusals.exclude(voter, lastTick));
     }
-    withdraw(charter);
+    withdraw(proposal);
   }
 
-  private void withdraw(BootstrapProposal charter) {
-    charters.withdraw();
-    candidates = List.of();
-    for (InitialVoter founder : charter.founders()) {
-      if (!founder.nodeId().equals(nodeId)) {
-        peers.send(founder.nodeId(), new BootstrapMessage.Withdraw(charter.clusterId()));
+  private void withdraw(BootstrapProposal proposal) {
+    store.withdraw();
+    selection.reset();
+    for (InitialVoter voter : proposal.voters()) {
+      if (!voter.nodeId().equals(nodeId)) {
+        transport.send(voter.nodeId(), new BootstrapMessage.Withdraw(proposal.clusterId()));
       }
     }
   }
 
-  private void withdrawn(String from, UUID clusterId, Optional<UUID> cluster) {
+  private void onWithdraw(String from, UUID clusterId, Optional<UUID> cluster) {
     boolean mine =
-        charters
+        store
             .accepted()
             .filter(held -> held.clusterId().equals(clusterId) && held.proposer().equals(from))
             .isPresent();
     if (mine && !formed && cluster.isEmpty()) {
-      charters.withdraw();
+      store.withdraw();
     }
   }
 }

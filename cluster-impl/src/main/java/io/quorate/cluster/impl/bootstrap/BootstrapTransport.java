@@ -9,15 +9,15 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.UUID;
 
-/** What founding needs of the rest of the node. */
+/** What {@link BootstrapProtocol} needs from membership and consensus. */
 public interface BootstrapTransport {
   /**
    * A member that is seen, this node included.
    *
-   * @param expects with how many it founds a cluster, zero with none; older versions do not tell
+   * @param expects its expected count of voters, zero if not set; empty for older versions
    */
   record ObservedNode(
-      InitialVoter founder, boolean votes, OptionalInt expects, Optional<UUID> clusterId) {}
+      InitialVoter asVoter, boolean votes, OptionalInt expects, Optional<UUID> clusterId) {}
 
   /** All that are seen now. */
   List<ObservedNode> seen();
@@ -26,5 +26,5 @@ public interface BootstrapTransport {
   void send(String nodeId, BootstrapMessage message);
 
   /** Opens the log of the cluster with these voters, this node among them. */
-  void form(BootstrapProposal charter);
+  void form(BootstrapProposal proposal);
 }

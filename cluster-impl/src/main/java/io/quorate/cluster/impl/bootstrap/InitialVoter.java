@@ -5,14 +5,14 @@
 package io.quorate.cluster.impl.bootstrap;
 
 /**
- * One of the first voters.
+ * A voter in a new cluster's first configuration.
  *
  * @param nodeId its id
  * @param incarnation its storage
  * @param raftAddress where its log is reached
  */
 public record InitialVoter(String nodeId, String incarnation, String raftAddress) {
-  /** Wherever it is reached. */
+  /** Compares node id and incarnation, but not the address. */
   boolean isSameStorage(InitialVoter other) {
     return nodeId.equals(other.nodeId) && incarnation.equals(other.incarnation);
   }

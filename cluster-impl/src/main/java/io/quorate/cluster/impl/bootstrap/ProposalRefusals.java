@@ -9,57 +9,57 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Who has refused what this node proposed. One that does not found is left out for a while. One
- * that holds another charter is not, as that cluster may exist already: proposals become rarer
- * instead, since it may hold that charter for long. Confined to one thread.
+ * Tracks refusals of this node's proposals. A node that will not bootstrap is excluded for a while.
+ * A node that holds another proposal is not, because that cluster may already exist: the proposer
+ * backs off instead. Confined to one thread.
  */
 final class ProposalRefusals {
-  /** How long one that has refused is not asked again; it may have been set otherwise since. */
-  static final Duration LEFT_OUT = Duration.ofSeconds(10);
+  /** How long a node that refused is not asked again; its settings may change meanwhile. */
+  static final Duration EXCLUSION = Duration.ofSeconds(10);
 
-  private static final Duration FIRST_PAUSE = Duration.ofSeconds(1);
+  private static final Duration FIRST_BACKOFF = Duration.ofSeconds(1);
 
-  private final Map<InitialVoter, Long> leftOutSince = new HashMap<>();
-  private Duration pause = Duration.ZERO;
-  private long pausedSince;
-  private String by = "";
+  private final Map<InitialVoter, Long> excludedSince = new HashMap<>();
+  private Duration backoff = Duration.ZERO;
+  private long backoffSince;
+  private String lastRefuser = "";
   private String last = "";
 
-  /** Leaves out one that does not found. */
-  void leaveOut(InitialVoter founder, long nowNanos) {
-    leftOutSince.put(founder, nowNanos);
+  /** Excludes a node that will not bootstrap. */
+  void exclude(InitialVoter voter, long nowNanos) {
+    excludedSince.put(voter, nowNanos);
   }
 
-  /** Whether a founder is not to be asked now. */
-  boolean leavesOut(InitialVoter founder, long nowNanos) {
-    leftOutSince.values().removeIf(since -> nowNanos - since >= LEFT_OUT.toNanos());
-    return leftOutSince.containsKey(founder);
+  /** Whether a voter is not to be asked now. */
+  boolean isExcluded(InitialVoter voter, long nowNanos) {
+    excludedSince.values().removeIf(since -> nowNanos - since >= EXCLUSION.toNanos());
+    return excludedSince.containsKey(voter);
   }
 
-  /** Makes proposals rarer: after one second, two, four, and so on to the same while. */
-  void holdsAnother(long nowNanos) {
-    pausedSince = nowNanos;
-    Duration next = pause.isZero() ? FIRST_PAUSE : pause.multipliedBy(2);
-    pause = next.compareTo(LEFT_OUT) > 0 ? LEFT_OUT : next;
+  /** Doubles the delay before the next proposal, from one second up to {@link #EXCLUSION}. */
+  void backOff(long nowNanos) {
+    backoffSince = nowNanos;
+    Duration next = backoff.isZero() ? FIRST_BACKOFF : backoff.multipliedBy(2);
+    backoff = next.compareTo(EXCLUSION) > 0 ? EXCLUSION : next;
   }
 
-  boolean pauses(long nowNanos) {
-    return !pause.isZero() && nowNanos - pausedSince < pause.toNanos();
+  boolean isBackingOff(long nowNanos) {
+    return !backoff.isZero() && nowNanos - backoffSince < backoff.toNanos();
   }
 
-  /** Takes down who has refused, and why; whether that is new. */
-  boolean isNew(String nodeId, boolean holdsAnother) {
+  /** Records a refusal; returns whether it differs from the previous one. */
+  boolean record(String nodeId, boolean holdsAnother) {
     String now =
         nodeId + (holdsAnother ? " has accepted another cluster" : " does not found the cluster");
     boolean changed = !now.equals(last);
-    by = nodeId;
+    lastRefuser = nodeId;
     last = now;
     return changed;
   }
 
   /** This one has accepted after all. */
-  void hasAccepted(String nodeId) {
-    if (nodeId.equals(by)) {
+  void onAccepted(String nodeId) {
+    if (nodeId.equals(lastRefuser)) {
       last = "";
     }
   }

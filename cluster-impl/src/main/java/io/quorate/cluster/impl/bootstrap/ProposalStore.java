@@ -6,16 +6,14 @@ package io.quorate.cluster.impl.bootstrap;
 
 import java.util.Optional;
 
-/**
- * The one charter that this node has accepted, kept durably; nothing else is promised to anyone.
- */
+/** Durable storage for the one proposal that this node has accepted. */
 public interface ProposalStore {
   /** What was accepted and not withdrawn. */
   Optional<BootstrapProposal> accepted();
 
-  /** Keeps a charter; returns when it would survive a crash. */
-  void accept(BootstrapProposal charter);
+  /** Keeps a proposal; returns when it would survive a crash. */
+  void accept(BootstrapProposal proposal);
 
-  /** Drops the charter; returns when a crash would not bring it back. */
+  /** Drops the proposal; returns when a crash would not bring it back. */
   void withdraw();
 }

@@ -3,8 +3,11 @@
  * SPDX-License-Identifier: Apache-2.0
  */
 /**
- * How a number of nodes without data form one cluster and never two: a commit in two phases (Gray),
- * whose proposer is one of them.
+ * Forms a new cluster from nodes that have no data, without forming two.
+ *
+ * <p>With {@code quorate.bootstrap-expect}, the nodes agree on the initial voters by two-phase
+ * commit (Gray): start reading at {@code BootstrapProtocol}. With {@code quorate.bootstrap=true},
+ * {@code SingleNodeBootstrap} forms a cluster of one. Internal.
  */
 @NullMarked
 package io.quorate.cluster.impl.bootstrap;

@@ -54,10 +54,10 @@ public interface Consensus extends AutoCloseable {
   CompletableFuture<byte[]> call(Peer target, byte[] request);
 
   /** Some peer may have another address now: open connections follow. Cheap when none has. */
-  void addressesChanged();
+  void onAddressesChanged();
 
   /** Membership did not see a node, and does now: connections to it are opened anew. */
-  void seenAgain(String nodeId, String incarnation);
+  void onPeerReturned(String nodeId, String incarnation);
 
   /**
    * For one thread to do now and then: whom membership sees and who does not answer this leader
@@ -65,7 +65,7 @@ public interface Consensus extends AutoCloseable {
    *
    * @param seen whether membership sees a peer
    */
-  void look(Predicate<Peer> seen);
+  void tick(Predicate<Peer> seen);
 
   /** What was done with the connections of such calls. */
   ConnectionStats connections();
@@ -81,13 +81,13 @@ public interface Consensus extends AutoCloseable {
   CompletableFuture<Void> remove(String nodeId, Duration timeout);
 
   /** Hands leadership over. On the leader only. */
-  CompletableFuture<Void> transfer(String nodeId, Duration timeout);
+  CompletableFuture<Void> transferLeadership(String nodeId, Duration timeout);
 
   /** The last index that a configured node is known to have committed, if it has answered. */
   OptionalLong committedOn(Peer peer);
 
   /** How long ago a peer last answered what this leader appends; empty if it never did. */
-  Optional<Duration> sinceAnswer(Peer peer);
+  Optional<Duration> sinceLastReply(Peer peer);
 
   /** Of the eligible voters other than this one, the most up to date. On the leader only. */
   Optional<String> mostUpToDate(Predicate<Peer> eligible);

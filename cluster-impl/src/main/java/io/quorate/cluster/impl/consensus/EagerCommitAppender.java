@@ -25,11 +25,11 @@ import org.jspecify.annotations.Nullable;
  */
 final class EagerCommitAppender extends GrpcLogAppender {
   private final AwaitForSignal signal;
-  private volatile long asked = -1;
-  private volatile long told = -1;
+  private volatile long requestedCommit = -1;
+  private volatile long sentCommit = -1;
   private volatile boolean installing;
   private final FollowerWatch watch;
-  private final Timestamp begun = Timestamp.currentTime();
+  private final Timestamp createdAt = Timestamp.currentTime();
 
   EagerCommitAppender(RaftServer.Division server, LeaderState leader, FollowerInfo follower) {
     super(server, leader, follower);
@@ -43,13 +43,13 @@ final class EagerCommitAppender extends GrpcLogAppender {
   }
 
   /** Whether the engine still prepares this follower, or has not noticed that it is in. */
-  boolean isNewcomer() {
+  boolean isBootstrapping() {
     return isRunning() && getLeaderState().isFollowerBootstrapping(getFollower());
   }
 
   /** The change that brought this follower in is made. */
-  void settle() {
-    RatisListenerWorkaround.settle(getFollower());
+  void markCaughtUp() {
+    RatisListenerWorkaround.markCaughtUp(getFollower());
     notifyLogAppender();
   }
 
@@ -59,17 +59,17 @@ final class EagerCommitAppender extends GrpcLogAppender {
   }
 
   /** How long ago the follower last answered; empty if it never did. */
-  Optional<Duration> sinceAnswer() {
+  Optional<Duration> sinceLastReply() {
     Timestamp answered = getFollower().getLastRpcResponseTime();
     // The engine begins with a time from before there was an appender.
-    return answered.compareTo(begun) > 0
+    return answered.compareTo(createdAt) > 0
         ? Optional.of(Duration.ofMillis(answered.elapsedTimeMs()))
         : Optional.empty();
   }
 
   /** Looks whether the follower, if it is known to be there, should have a new connection now. */
-  boolean wantsConnection(boolean seen) {
-    return watch.wantsConnection(
+  boolean shouldReconnect(boolean seen) {
+    return watch.shouldReconnect(
         Duration.ofMillis(getFollower().getLastRpcResponseTime().elapsedTimeMs()),
         getFollower().getMatchIndex(),
         getRaftLog().getNextIndex() - 1,
@@ -84,8 +84,8 @@ final class EagerCommitAppender extends GrpcLogAppender {
 
   /** Tells the follower soon what is committed now. */
   void announceCommit() {
-    asked = getRaftLog().getLastCommittedIndex();
-    if (owesCommit()) {
+    requestedCommit = getRaftLog().getLastCommittedIndex();
+    if (hasUnsentCommit()) {
       notifyLogAppender();
     }
   }
@@ -95,10 +95,10 @@ final class EagerCommitAppender extends GrpcLogAppender {
    * that the follower has not confirmed (Raft §5.3), and by the engine's rule nothing at all while
    * an append is unanswered. The answer to either brings the appender back here.
    */
-  private boolean owesCommit() {
-    return asked > told
-        && asked > getFollower().getCommitIndex()
-        && asked <= getFollower().getMatchIndex()
+  private boolean hasUnsentCommit() {
+    return requestedCommit > sentCommit
+        && requestedCommit > getFollower().getCommitIndex()
+        && requestedCommit <= getFollower().getMatchIndex()
         && !hasPendingDataRequests();
   }
 
@@ -111,22 +111,22 @@ final class EagerCommitAppender extends GrpcLogAppender {
 
   @Override
   public boolean shouldSendAppendEntries() {
-    return owesCommit() || super.shouldSendAppendEntries();
+    return hasUnsentCommit() || super.shouldSendAppendEntries();
   }
 
   @Override
   public long getHeartbeatWaitTimeMs() {
-    return owesCommit() ? 0 : super.getHeartbeatWaitTimeMs();
+    return hasUnsentCommit() ? 0 : super.getHeartbeatWaitTimeMs();
   }
 
   @Override
   public AppendEntriesRequestProto newAppendEntriesRequest(long callId, boolean heartbeat)
       throws RaftLogIOException {
     installing = false;
-    long telling = owesCommit() ? asked : told;
+    long sending = hasUnsentCommit() ? requestedCommit : sentCommit;
     AppendEntriesRequestProto request = super.newAppendEntriesRequest(callId, heartbeat);
     if (request != null) {
-      told = Math.max(told, telling);
+      sentCommit = Math.max(sentCommit, sending);
     }
     return request;
   }

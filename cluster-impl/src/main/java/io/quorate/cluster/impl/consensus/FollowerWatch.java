@@ -8,34 +8,34 @@ import java.time.Duration;
 import java.util.function.LongSupplier;
 
 /**
- * Whether a follower that can be seen owes its leader an answer for so long that the connection
- * must be lost. Heartbeats and entries go by connections of their own, so both are watched. Used by
- * one thread.
+ * Decides when the leader reconnects to a follower that membership sees but whose replies are
+ * overdue. Heartbeats and entries use separate connections, so both are watched. Used by one
+ * thread.
  */
 final class FollowerWatch {
   /** As long as the engine itself waits for an answer. */
-  static final Duration PATIENCE = Duration.ofSeconds(3);
+  static final Duration REPLY_TIMEOUT = Duration.ofSeconds(3);
 
   /** Of a follower that takes a part of a snapshot in, and writes it to its disk. */
-  static final Duration PATIENCE_WITH_SNAPSHOT = Duration.ofSeconds(10);
+  static final Duration SNAPSHOT_REPLY_TIMEOUT = Duration.ofSeconds(10);
 
   /** The engine closes two connections one after the other, three seconds each. */
-  static final Duration PAUSE = Duration.ofSeconds(10);
+  static final Duration MIN_BACKOFF = Duration.ofSeconds(10);
 
   /**
    * What is slow or broken is not made better by new connections. A follower that has answered in
    * time for as long has a connection at once the next time.
    */
-  static final Duration LONGEST_PAUSE = Duration.ofMinutes(1);
+  static final Duration MAX_BACKOFF = Duration.ofMinutes(1);
 
   private final long heartbeat;
   private final LongSupplier now;
-  private final long begun;
+  private final long createdAt;
   private long confirmed = -1;
   private long confirmedAt;
   private long overdueAt;
   private long opened;
-  private long pause;
+  private long backoff;
   private boolean silent;
 
   /**
@@ -45,9 +45,9 @@ final class FollowerWatch {
   FollowerWatch(Duration heartbeat, LongSupplier now) {
     this.heartbeat = heartbeat.toNanos();
     this.now = now;
-    this.begun = now.getAsLong();
-    this.confirmedAt = begun;
-    this.overdueAt = begun;
+    this.createdAt = now.getAsLong();
+    this.confirmedAt = createdAt;
+    this.overdueAt = createdAt;
   }
 
   /**
@@ -59,22 +59,22 @@ final class FollowerWatch {
    * @param installing whether it is being sent a snapshot
    * @param seen whether it is known to be there
    */
-  boolean wantsConnection(
+  boolean shouldReconnect(
       Duration sinceAnswer, long match, long last, boolean installing, boolean seen) {
     long time = now.getAsLong();
     silent = isOverdue(time, sinceAnswer, match, last, installing);
     if (!silent) {
-      if (time - overdueAt > LONGEST_PAUSE.toNanos()) {
-        pause = 0;
+      if (time - overdueAt > MAX_BACKOFF.toNanos()) {
+        backoff = 0;
       }
       return false;
     }
     overdueAt = time;
-    if (!seen || (pause > 0 && time - opened <= pause)) {
+    if (!seen || (backoff > 0 && time - opened <= backoff)) {
       return false;
     }
     opened = time;
-    pause = Math.clamp(2 * pause, PAUSE.toNanos(), LONGEST_PAUSE.toNanos());
+    backoff = Math.clamp(2 * backoff, MIN_BACKOFF.toNanos(), MAX_BACKOFF.toNanos());
     return true;
   }
 
@@ -90,9 +90,10 @@ final class FollowerWatch {
       confirmedAt = time;
     }
     // The engine begins with a time from before there was a connection.
-    long silence = Math.min(sinceAnswer.toNanos(), time - begun);
+    long silence = Math.min(sinceAnswer.toNanos(), time - createdAt);
     return installing
-        ? silence > PATIENCE_WITH_SNAPSHOT.toNanos()
-        : silence > heartbeat + PATIENCE.toNanos() || time - confirmedAt > PATIENCE.toNanos();
+        ? silence > SNAPSHOT_REPLY_TIMEOUT.toNanos()
+        : silence > heartbeat + REPLY_TIMEOUT.toNanos()
+            || time - confirmedAt > REPLY_TIMEOUT.toNanos();
   }
 }

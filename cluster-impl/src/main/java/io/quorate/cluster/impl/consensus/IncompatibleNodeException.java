@@ -4,7 +4,7 @@
  */
 package io.quorate.cluster.impl.consensus;
 
-/** The log is well, and this node has not what it takes to read it: handlers, or a version. */
+/** The log is intact, but this node lacks the handlers or the version to read it. */
 public final class IncompatibleNodeException extends IllegalStateException {
   private static final long serialVersionUID = 1L;
 

@@ -15,8 +15,8 @@ import org.apache.ratis.protocol.RaftGroup;
 import org.apache.ratis.protocol.RaftGroupId;
 
 /**
- * Who votes in a cluster from the moment that its log is opened. The engine keeps a configuration
- * only once its first entry is there: a node that ended before has to be told again.
+ * The voters with which a cluster is formed. Ratis stores a configuration only with its first
+ * entry, so a node that stopped before that needs it again at its next start.
  */
 public record InitialConfiguration(UUID clusterId, List<Peer> voters) {
   /** Copies. */

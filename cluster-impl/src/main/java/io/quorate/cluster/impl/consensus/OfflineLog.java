@@ -176,8 +176,8 @@ public final class OfflineLog {
   }
 
   static RaftStorageImpl open(Path group) throws IOException {
-    ReceivedSnapshots.tidy(group);
-    LostVotes.replace(group);
+    ReceivedSnapshots.recover(group);
+    LostVoteRepair.repair(group);
     RaftStorageImpl storage =
         StorageImplUtils.newRaftStorage(
             group.toFile(),

@@ -11,7 +11,7 @@ import java.util.List;
 @FunctionalInterface
 public interface PeerAddresses {
   /** What is known of this storage of this node; another one of the same node is another peer. */
-  Whereabouts locate(String nodeId, String incarnation);
+  Location locate(String nodeId, String incarnation);
 
   /**
    * Where a peer is, or may be.
@@ -19,9 +19,9 @@ public interface PeerAddresses {
    * @param seen whether it is there now; otherwise these are places where it was
    * @param addresses its Raft addresses, the likeliest first; none if nothing is known
    */
-  record Whereabouts(boolean seen, List<HostPort> addresses) {
+  record Location(boolean seen, List<HostPort> addresses) {
     /** Copies. */
-    public Whereabouts {
+    public Location {
       addresses = List.copyOf(addresses);
     }
   }

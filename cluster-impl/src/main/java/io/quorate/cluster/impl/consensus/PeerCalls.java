@@ -52,7 +52,7 @@ final class PeerCalls implements AutoCloseable {
   }
 
   CompletableFuture<byte[]> call(RaftGroupId group, Peer peer, byte[] request) {
-    RaftPeerId id = know(group, peer);
+    RaftPeerId id = register(group, peer);
     long callId = nextCallId();
     RaftClientRequest message =
         RaftClientRequest.newBuilder()
@@ -89,7 +89,7 @@ final class PeerCalls implements AutoCloseable {
    * one would stand for election first, which ends it (see {@link RatisRoleWorkaround}).
    */
   void addGroup(RaftGroupId group, Peer peer) throws IOException {
-    RaftPeerId id = know(group, peer);
+    RaftPeerId id = register(group, peer);
     RaftClientReply reply;
     long callId = nextCallId();
     PeerConnections.Connection connection = connections.used(id, callId);
@@ -140,10 +140,10 @@ final class PeerCalls implements AutoCloseable {
 
   /** What was done with connections so far. */
   ConnectionStats connections() {
-    return connections.figures();
+    return connections.stats();
   }
 
-  private RaftPeerId know(RaftGroupId group, Peer peer) {
+  private RaftPeerId register(RaftGroupId group, Peer peer) {
     RaftPeerId id = RaftPeerId.valueOf(peer.id());
     // Whoever comes second waits until the engine knows the peer as well.
     known.computeIfAbsent(

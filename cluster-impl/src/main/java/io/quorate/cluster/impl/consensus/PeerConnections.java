@@ -77,7 +77,7 @@ final class PeerConnections {
     return known;
   }
 
-  ConnectionStats figures() {
+  ConnectionStats stats() {
     return new ConnectionStats(dials.sum(), reuses.sum(), evictions.sum(), open.size());
   }
 }

@@ -19,24 +19,24 @@ import org.apache.ratis.thirdparty.io.grpc.StatusOr;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tells one connection where its peer is: at first, when asked again after a failure, and whenever
- * that changes. Calls to a peer that nobody knows fail at once, until somebody does.
+ * Resolves the peer of one gRPC channel: at first, after a failure, and whenever its address
+ * changes. Calls fail at once while no address is known.
  */
 final class PeerResolver extends NameResolver {
-  private final PeerNames names;
+  private final PeerResolverProvider names;
   private final PeerTarget target;
   private final Executor offload;
   private final Object lock = new Object();
   private @Nullable Listener2 listener;
-  private List<HostPort> told = List.of();
+  private List<HostPort> published = List.of();
   private boolean busy;
-  private boolean again;
+  private boolean refreshRequested;
 
-  PeerResolver(PeerNames names, PeerTarget target, Args args) {
+  PeerResolver(PeerResolverProvider names, PeerTarget target, Args args) {
     this.names = names;
     this.target = target;
-    Executor given = args.getOffloadExecutor();
-    this.offload = given == null ? ForkJoinPool.commonPool() : given;
+    Executor configured = args.getOffloadExecutor();
+    this.offload = configured == null ? ForkJoinPool.commonPool() : configured;
   }
 
   /** What the peer's certificate has to name. */
@@ -46,9 +46,9 @@ final class PeerResolver extends NameResolver {
   }
 
   @Override
-  public void start(Listener2 asking) {
+  public void start(Listener2 subscriber) {
     synchronized (lock) {
-      listener = asking;
+      listener = subscriber;
     }
     names.opened(this);
     refresh();
@@ -57,7 +57,7 @@ final class PeerResolver extends NameResolver {
   @Override
   public void refresh() {
     synchronized (lock) {
-      again = true;
+      refreshRequested = true;
       if (busy) {
         return;
       }
@@ -68,11 +68,11 @@ final class PeerResolver extends NameResolver {
   }
 
   /** Resolves anew if the peer is elsewhere than was told. */
-  void look() {
+  void refreshIfMoved() {
     List<HostPort> now = names.locate(target);
     boolean changed;
     synchronized (lock) {
-      changed = !now.equals(told);
+      changed = !now.equals(published);
     }
     if (changed) {
       refresh();
@@ -80,28 +80,28 @@ final class PeerResolver extends NameResolver {
   }
 
   private void resolve() {
-    while (isAskedAgain()) {
+    while (takeRefreshRequest()) {
       List<HostPort> found = names.locate(target);
-      Listener2 asking;
+      Listener2 subscriber;
       synchronized (lock) {
-        told = found;
-        asking = listener;
+        published = found;
+        subscriber = listener;
       }
-      if (asking != null) {
-        tell(asking, found);
+      if (subscriber != null) {
+        publish(subscriber, found);
       }
     }
   }
 
-  private boolean isAskedAgain() {
+  private boolean takeRefreshRequest() {
     synchronized (lock) {
-      busy = again;
-      again = false;
+      busy = refreshRequested;
+      refreshRequested = false;
       return busy;
     }
   }
 
-  private void tell(Listener2 asking, List<HostPort> found) {
+  private void publish(Listener2 subscriber, List<HostPort> found) {
     List<EquivalentAddressGroup> groups = new ArrayList<>();
     String why = "no node of this process knows where it is";
     for (HostPort address : found) {
@@ -114,9 +114,9 @@ final class PeerResolver extends NameResolver {
       }
     }
     if (groups.isEmpty()) {
-      asking.onError(Status.UNAVAILABLE.withDescription(target.nodeId() + ": " + why));
+      subscriber.onError(Status.UNAVAILABLE.withDescription(target.nodeId() + ": " + why));
     } else {
-      asking.onResult(
+      subscriber.onResult(
           ResolutionResult.newBuilder().setAddressesOrError(StatusOr.fromValue(groups)).build());
     }
   }

@@ -59,8 +59,7 @@ final class PeerSecurity implements GrpcServices.Customizer {
   public NettyServerBuilder customize(
       NettyServerBuilder builder, EnumSet<GrpcServices.Type> services) {
     builder.handshakeTimeout(HANDSHAKE.toMillis(), TimeUnit.MILLISECONDS);
-    tls.ifPresent(
-        found -> builder.protocolNegotiator(new WatchedHandshakes(found, context(found))));
+    tls.ifPresent(found -> builder.protocolNegotiator(new HandshakeMonitor(found, context(found))));
     // The last one is asked first.
     return builder.intercept(new RecipientCheck(self)).intercept(new CallerCheck(tls));
   }

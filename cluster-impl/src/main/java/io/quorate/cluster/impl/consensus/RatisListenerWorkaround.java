@@ -21,7 +21,7 @@ final class RatisListenerWorkaround {
 
   private RatisListenerWorkaround() {}
 
-  static void settle(FollowerInfo follower) {
+  static void markCaughtUp(FollowerInfo follower) {
     try {
       Method caughtUp = follower.getClass().getDeclaredMethod("catchUp");
       caughtUp.setAccessible(true);

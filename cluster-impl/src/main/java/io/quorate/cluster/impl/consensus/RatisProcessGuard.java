@@ -19,14 +19,14 @@ final class RatisProcessGuard {
   private RatisProcessGuard() {}
 
   /** To be called before anything of the engine is used; calling again does nothing. */
-  static void behave() {
+  static void install() {
     synchronized (LOCK) {
       Thread.UncaughtExceptionHandler hosts = Thread.getDefaultUncaughtExceptionHandler();
       // The first use sets the handler.
       ExitUtils.disableSystemExit();
       ExitUtils.setTerminateOnUncaughtException(false);
       Thread.setDefaultUncaughtExceptionHandler(hosts);
-      EngineTimer.install();
+      RatisTimer.install();
       keepMetricsOutOfJmx();
     }
   }

@@ -74,7 +74,7 @@ final class RatisStateMachine extends BaseStateMachine {
   @Override
   public void pause() {
     try {
-      if (Updater.isReloading(getServer().join().getDivision(getGroupId()))) {
+      if (RatisUpdaterProbe.isReloading(getServer().join().getDivision(getGroupId()))) {
         throw new IOException("the snapshot before this one is still being taken over");
       }
       snapshots.received();
@@ -243,7 +243,7 @@ final class RatisStateMachine extends BaseStateMachine {
     long next = consumer.applied().index() + 1;
     try {
       RaftServer.Division division = getServer().join().getDivision(getGroupId());
-      if (!Updater.hasFailed(division)) {
+      if (!RatisUpdaterProbe.hasFailed(division)) {
         listener.stopped();
         return;
       }

@@ -29,7 +29,7 @@ final class ReceivedSnapshots {
   private ReceivedSnapshots() {}
 
   /** For data that no engine has open: takes back what was put aside, and deletes the rest. */
-  static void tidy(Path group) throws IOException {
+  static void recover(Path group) throws IOException {
     Path snapshots = group.resolve("sm");
     for (Path aside : aside(group)) {
       if (Files.exists(snapshots)) {

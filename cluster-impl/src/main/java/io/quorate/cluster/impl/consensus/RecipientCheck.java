@@ -41,11 +41,11 @@ final class RecipientCheck implements ServerInterceptor {
     return new Guarded<>(call, next.startCall(call, headers));
   }
 
-  private boolean isForSelf(ByteString addressee) {
-    return addressee.isEmpty() || addressee.equals(self.toByteString());
+  private boolean isForSelf(ByteString recipient) {
+    return recipient.isEmpty() || recipient.equals(self.toByteString());
   }
 
-  private static ByteString addressee(Object message) {
+  private static ByteString recipient(Object message) {
     return switch (message) {
       case AppendEntriesRequestProto append -> append.getServerRequest().getReplyId();
       case RequestVoteRequestProto vote -> vote.getServerRequest().getReplyId();
@@ -70,8 +70,8 @@ final class RecipientCheck implements ServerInterceptor {
 
     @Override
     public void onMessage(Q message) {
-      ByteString addressee = addressee(message);
-      if (!refused && isForSelf(addressee)) {
+      ByteString recipient = recipient(message);
+      if (!refused && isForSelf(recipient)) {
         super.onMessage(message);
         return;
       }
@@ -80,7 +80,7 @@ final class RecipientCheck implements ServerInterceptor {
         refused = true;
         call.close(
             Status.UNAVAILABLE.withDescription(
-                "here is " + self + " and not " + addressee.toStringUtf8()),
+                "here is " + self + " and not " + recipient.toStringUtf8()),
             new Metadata());
       }
     }

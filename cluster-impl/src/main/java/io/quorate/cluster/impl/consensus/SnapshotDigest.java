@@ -45,7 +45,7 @@ final class SnapshotDigest {
   }
 
   /** Writes it again where it is not there, or cannot be read. */
-  static void mend(File snapshot) throws IOException {
+  static void repair(File snapshot) throws IOException {
     try {
       if (MD5FileUtil.readStoredMd5ForFile(snapshot) != null) {
         return;

@@ -61,7 +61,7 @@ final class SnapshotStore {
     RaftStorageDirectory directory = raftStorage.getStorageDir();
     group = directory.getRoot().toPath();
     for (Path file : GroupFiles.snapshots(group)) {
-      SnapshotDigest.mend(file.toFile());
+      SnapshotDigest.repair(file.toFile());
     }
     storage.init(raftStorage);
     configuration = new StoredConfiguration(directory.getCurrentDir().toPath());
@@ -110,8 +110,8 @@ final class SnapshotStore {
         .handle(
             (loaded, failure) -> {
               close(in);
-              if (failure instanceof IncompatibleNodeException unfit) {
-                throw unfit;
+              if (failure instanceof IncompatibleNodeException incompatible) {
+                throw incompatible;
               }
               if (failure != null) {
                 throw damaged(file, failure);
@@ -145,7 +145,7 @@ final class SnapshotStore {
     if (position.index() <= latestIndex()) {
       return latestIndex();
     }
-    configuration().settle();
+    configuration().ensureWritten();
     File file = storage.getSnapshotFile(position.term(), position.index());
     Path temporary = Path.of(file.getPath() + ".tmp");
     SnapshotDigest digest = new SnapshotDigest();

@@ -16,7 +16,7 @@ import java.net.Socket;
 import java.nio.channels.UnresolvedAddressException;
 import java.nio.file.FileSystemException;
 
-/** Why the engine did not start, with the way out. */
+/** Turns a failed start of Ratis into an exception that says how to fix it. */
 final class StartFailures {
   private StartFailures() {}
 

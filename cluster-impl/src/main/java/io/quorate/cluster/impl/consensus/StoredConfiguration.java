@@ -28,7 +28,7 @@ final class StoredConfiguration {
   private static final String NAME = "raft-meta.conf";
 
   private final Path file;
-  private @Nullable LogEntryProto owed;
+  private @Nullable LogEntryProto pending;
 
   StoredConfiguration(Path current) {
     this.file = current.resolve(NAME);
@@ -36,9 +36,9 @@ final class StoredConfiguration {
 
   /** The engine has just written this one, or tried to. */
   synchronized void written(LogEntryProto configuration) {
-    owed = configuration;
+    pending = configuration;
     try {
-      settle();
+      ensureWritten();
     } catch (IOException e) {
       LOG.warn(
           "{} {} cannot be written, it is tried again: {}",
@@ -49,12 +49,12 @@ final class StoredConfiguration {
   }
 
   /** Returns when the file is whole. */
-  synchronized void settle() throws IOException {
-    LogEntryProto latest = owed;
+  synchronized void ensureWritten() throws IOException {
+    LogEntryProto latest = pending;
     if (latest != null && index() != latest.getIndex()) {
       AtomicFile.write(file, latest.toByteArray());
     }
-    owed = null;
+    pending = null;
   }
 
   /** That of the configuration which the file holds; -1 if it holds none. */

@@ -5,15 +5,17 @@
 package io.quorate.cluster.impl.consensus;
 
 import io.quorate.cluster.ClusterException.Code;
-import java.util.concurrent.CompletionException;
-import org.apache.ratis.protocol.RaftClientReply;
+import io.quorate.cluster.impl.threads.Futures;
 import org.apache.ratis.protocol.exceptions.LeaderNotReadyException;
 import org.apache.ratis.protocol.exceptions.LeaderSteppingDownException;
 import org.apache.ratis.protocol.exceptions.NotLeaderException;
 import org.apache.ratis.protocol.exceptions.ResourceUnavailableException;
 import org.jspecify.annotations.Nullable;
 
-/** What the engine's refusals of an entry mean. */
+/**
+ * Maps Ratis failures to {@link SubmitException}, which says whether the entry may have been
+ * appended.
+ */
 final class SubmitFailures {
   /**
    * The engine (3.3.0, {@code RaftServerImpl.appendTransaction}) throws {@link
@@ -23,25 +25,12 @@ final class SubmitFailures {
 
   private SubmitFailures() {}
 
-  static RaftClientReply outcome(@Nullable RaftClientReply reply, @Nullable Throwable failure) {
-    if (failure != null) {
-      throw of(failure);
-    }
-    if (reply == null || !reply.isSuccess()) {
-      throw of(reply == null ? null : reply.getException());
-    }
-    return reply;
-  }
-
   /**
    * Sorts the engine's refusals. Only those are certain that are made before anything is appended;
    * {@link NotLeaderException} is not, as a leader that steps down answers it for appended entries.
    */
   static SubmitException of(@Nullable Throwable thrown) {
-    Throwable cause =
-        thrown instanceof CompletionException && thrown.getCause() != null
-            ? thrown.getCause()
-            : thrown;
+    Throwable cause = thrown == null ? null : Futures.cause(thrown);
     if (cause instanceof SubmitException already) {
       return already;
     }

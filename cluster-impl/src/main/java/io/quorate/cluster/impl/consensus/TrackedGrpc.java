@@ -19,8 +19,8 @@ import org.apache.ratis.server.leader.LeaderState;
 import org.apache.ratis.server.leader.LogAppender;
 
 /**
- * The engine's gRPC with appenders of ours, and these within reach. Public because the engine makes
- * it by name.
+ * The Ratis gRPC transport, changed to create {@link EagerCommitAppender}s and keep track of them.
+ * Public because Ratis instantiates it by name.
  */
 public final class TrackedGrpc implements RpcType {
   @Override
@@ -53,12 +53,12 @@ public final class TrackedGrpc implements RpcType {
      * Whoever is in the configuration is no newcomer, whether the change that brought it in was
      * waited for or not, and also when the engine has made its appender anew.
      */
-    void settleNewcomers(RaftConfiguration configuration) {
+    void finishBootstrapping(RaftConfiguration configuration) {
       if (configuration.getPreviousPeers().isEmpty()) {
         appenders.values().stream()
-            .filter(EagerCommitAppender::isNewcomer)
+            .filter(EagerCommitAppender::isBootstrapping)
             .filter(appender -> contains(configuration, appender.getFollowerId()))
-            .forEach(EagerCommitAppender::settle);
+            .forEach(EagerCommitAppender::markCaughtUp);
       }
     }
 

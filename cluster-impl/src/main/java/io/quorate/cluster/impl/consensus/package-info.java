@@ -3,9 +3,9 @@
  * SPDX-License-Identifier: Apache-2.0
  */
 /**
- * Decides: the replicated log, leadership, snapshots and the configuration, by Apache Ratis. The
- * only package that imports {@code org.apache.ratis}. Internal; used by the root package through
- * {@link io.quorate.cluster.impl.consensus.Consensus}.
+ * Raft consensus by Apache Ratis ("the engine"): the replicated log, leadership, snapshots and the
+ * configuration. Internal; used through {@link io.quorate.cluster.impl.consensus.Consensus}. No
+ * other package imports Ratis itself.
  */
 @NullMarked
 package io.quorate.cluster.impl.consensus;

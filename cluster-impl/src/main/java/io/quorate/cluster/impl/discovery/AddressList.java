@@ -18,16 +18,16 @@ final class AddressList {
   /**
    * The addresses in a text.
    *
-   * @throws DiscoveryFailure naming place, line and what is wrong with it
+   * @throws DiscoveryException naming place, line and what is wrong with it
    */
-  static List<HostPort> parse(String place, String text) throws DiscoveryFailure {
+  static List<HostPort> parse(String place, String text) throws DiscoveryException {
     List<HostPort> found = new ArrayList<>();
     int number = 0;
     for (String line : (Iterable<String>) text.lines()::iterator) {
       number++;
       int comment = line.indexOf('#');
-      String said = comment < 0 ? line : line.substring(0, comment);
-      for (String item : said.split("[,;\\h\\v]+")) {
+      String content = comment < 0 ? line : line.substring(0, comment);
+      for (String item : content.split("[,;\\h\\v]+")) {
         if (!item.isEmpty()) {
           found.add(address(place, number, item));
         }
@@ -36,7 +36,7 @@ final class AddressList {
     return found;
   }
 
-  private static HostPort address(String place, int line, String item) throws DiscoveryFailure {
+  private static HostPort address(String place, int line, String item) throws DiscoveryException {
     String wrong = "the port is 0";
     try {
       HostPort parsed = HostPort.parse(item);
@@ -46,7 +46,7 @@ final class AddressList {
     } catch (IllegalArgumentException e) {
       wrong = String.valueOf(e.getMessage());
     }
-    throw new DiscoveryFailure(
+    throw new DiscoveryException(
         "%s, line %d: \"%s\": %s; write host:port, such as 10.0.0.7:7946"
             .formatted(place, line, item, wrong));
   }

@@ -50,7 +50,7 @@ final class BlockingIo implements IoClientFactory, UdpIoClient, TcpIoClient {
       byte[] data,
       int max,
       Duration timeout) {
-    return ended(() -> udp(remote, data, max, timeout));
+    return runNow(() -> udp(remote, data, max, timeout));
   }
 
   @Override
@@ -60,10 +60,10 @@ final class BlockingIo implements IoClientFactory, UdpIoClient, TcpIoClient {
       Message query,
       byte[] data,
       Duration timeout) {
-    return ended(() -> tcp(remote, data, timeout));
+    return runNow(() -> tcp(remote, data, timeout));
   }
 
-  private static CompletableFuture<byte[]> ended(Callable<byte[]> exchange) {
+  private static CompletableFuture<byte[]> runNow(Callable<byte[]> exchange) {
     try {
       return CompletableFuture.completedFuture(exchange.call());
     } catch (Exception e) {
@@ -81,7 +81,7 @@ final class BlockingIo implements IoClientFactory, UdpIoClient, TcpIoClient {
       channel.write(ByteBuffer.wrap(data));
       DatagramSocket socket = channel.socket();
       while (true) {
-        socket.setSoTimeout(left(deadline));
+        socket.setSoTimeout(millisLeft(deadline));
         DatagramPacket packet = new DatagramPacket(buffer, buffer.length);
         socket.receive(packet);
         int length = packet.getLength();
@@ -97,18 +97,18 @@ final class BlockingIo implements IoClientFactory, UdpIoClient, TcpIoClient {
     long deadline = System.nanoTime() + timeout.toNanos();
     try (SocketChannel channel = SocketChannel.open()) {
       Socket socket = channel.socket();
-      socket.connect(remote, left(deadline));
+      socket.connect(remote, millisLeft(deadline));
       ByteBuffer framed = ByteBuffer.allocate(2 + data.length);
       framed.putShort((short) data.length).put(data).flip();
       while (framed.hasRemaining()) {
         channel.write(framed);
       }
-      socket.setSoTimeout(left(deadline));
+      socket.setSoTimeout(millisLeft(deadline));
       DataInputStream in = new DataInputStream(socket.getInputStream());
       byte[] answer = new byte[in.readUnsignedShort()];
       int got = 0;
       while (got < answer.length) {
-        socket.setSoTimeout(left(deadline));
+        socket.setSoTimeout(millisLeft(deadline));
         int n = in.read(answer, got, answer.length - got);
         if (n < 0) {
           throw new EOFException(remote + " closed the connection within an answer");
@@ -120,7 +120,7 @@ final class BlockingIo implements IoClientFactory, UdpIoClient, TcpIoClient {
   }
 
   /** In milliseconds, more than 0, which would be for ever. */
-  private static int left(long deadline) throws SocketTimeoutException {
+  private static int millisLeft(long deadline) throws SocketTimeoutException {
     long millis = TimeUnit.NANOSECONDS.toMillis(deadline - System.nanoTime());
     if (millis <= 0) {
       throw new SocketTimeoutException("no answer in time");

@@ -25,123 +25,128 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps up to date where members may be. Sources are asked side by side; what they found is taken
- * together. Safe for use from any thread.
+ * Polls all sources concurrently and merges the addresses they return. Safe for use from any
+ * thread.
  */
 public final class Discovery implements AutoCloseable {
   private final Sources sources;
   private final DiscoverySettings settings;
   private final ScheduledExecutorService timer;
-  private final ExecutorService looks;
-  private final List<SourceWatch> watches;
-  private volatile Consumer<Found> listener = found -> {};
-  private volatile boolean begun;
-  private volatile @Nullable Found told;
+  private final ExecutorService workers;
+  private final List<SourcePoller> pollers;
+  private volatile Consumer<DiscoveryResult> listener = found -> {};
+  private volatile boolean started;
+  private volatile @Nullable DiscoveryResult latest;
 
   /** Discovery by these sources, which it closes. */
   public Discovery(Sources sources, DiscoverySettings settings, Threads threads) {
     this.sources = sources;
     this.settings = settings;
     this.timer = threads.scheduler("discovery");
-    this.looks = threads.perTask("discovery-look");
-    this.watches =
+    this.workers = threads.perTask("discovery-look");
+    this.pollers =
         sources.all().stream()
             .map(
                 source ->
-                    new SourceWatch(
-                        source, settings, absence(settings), timer, looks, this::changed))
+                    new SourcePoller(
+                        source,
+                        settings,
+                        nonexistent(settings),
+                        timer,
+                        workers,
+                        this::notifyIfChanged))
             .toList();
   }
 
-  /** As the system's name servers say, within half the time of a look. */
-  private static Absence absence(DiscoverySettings settings) {
+  /** As the system's name servers say, within half the time of a poll. */
+  private static NonexistentHosts nonexistent(DiscoverySettings settings) {
     Duration bound = settings.timeout().dividedBy(2);
     return settings.forming()
-        ? new DnsAbsence(new DnsLookups(List.of(), bound), bound)
-        : Absence.UNKNOWN;
+        ? new DnsNonexistentHosts(new DnsLookups(List.of(), bound), bound)
+        : NonexistentHosts.UNKNOWN;
   }
 
   /**
-   * Begins to look, and returns when all sources have answered once or have had their time for it.
-   * The listener is told before this returns, and afterwards on every change; it must be short.
+   * Starts polling, and returns when every source has answered once or timed out. The listener is
+   * called before this returns and then on every change; it must be quick.
    */
-  public void start(Consumer<Found> toTell) {
-    listener = toTell;
-    if (!watches.isEmpty()) {
+  public void start(Consumer<DiscoveryResult> onChange) {
+    listener = onChange;
+    if (!pollers.isEmpty()) {
       awaitFirst();
     }
-    begun = true;
-    changed();
+    started = true;
+    notifyIfChanged();
   }
 
   private void awaitFirst() {
-    timer.execute(() -> watches.forEach(SourceWatch::look));
+    timer.execute(() -> pollers.forEach(SourcePoller::poll));
     CompletableFuture<?> all =
         CompletableFuture.allOf(
-            watches.stream().map(SourceWatch::firstEnded).toArray(CompletableFuture<?>[]::new));
+            pollers.stream().map(SourcePoller::firstPoll).toArray(CompletableFuture<?>[]::new));
     try {
       all.get(settings.timeout().toMillis() + 500, TimeUnit.MILLISECONDS);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     } catch (ExecutionException | TimeoutException e) {
-      // The machine is slow: what is found later is told later.
+      // The machine is slow: the listener gets later results as they arrive.
     }
   }
 
-  private synchronized void changed() {
-    Found now = found();
-    if (begun && !now.equals(told)) {
-      told = now;
+  private synchronized void notifyIfChanged() {
+    DiscoveryResult now = merge();
+    if (started && !now.equals(latest)) {
+      latest = now;
       listener.accept(now);
     }
   }
 
-  private Found found() {
+  private DiscoveryResult merge() {
     Set<InetSocketAddress> addresses = new LinkedHashSet<>();
     Set<String> names = new LinkedHashSet<>();
     boolean definite = true;
-    for (SourceWatch watch : watches) {
-      SourceState state = watch.state();
+    for (SourcePoller poller : pollers) {
+      SourceState state = poller.state();
       addresses.addAll(state.addresses());
       names.addAll(state.names());
-      definite &= watch.fixed() && state.answered() && state.missing().isEmpty();
+      definite &= poller.fixed() && state.answered() && state.missing().isEmpty();
     }
-    return new Found(addresses, names, definite);
+    return new DiscoveryResult(addresses, names, definite);
   }
 
   /** Whether the list says the same for ever, as seeds do. */
   public boolean isFixed() {
-    return watches.stream().allMatch(SourceWatch::fixed);
+    return pollers.stream().allMatch(SourcePoller::fixed);
   }
 
-  /** What was told last; empty before {@link #start} has ended. */
-  public Optional<Found> lastTold() {
-    return Optional.ofNullable(told);
+  /** The result last passed to the listener; empty until {@link #start} returns. */
+  public Optional<DiscoveryResult> latest() {
+    return Optional.ofNullable(latest);
   }
 
   /** Sources whose lists are not complete yet. */
-  public List<Gap> gaps() {
-    return watches.stream().flatMap(watch -> watch.gap().stream()).toList();
+  public List<IncompleteSource> incompleteSources() {
+    return pollers.stream().flatMap(poller -> poller.incomplete().stream()).toList();
   }
 
   /** What is wrong now, a sentence each. */
   public List<String> warnings() {
-    return watches.stream().flatMap(watch -> watch.warning().stream()).toList();
+    return pollers.stream().flatMap(poller -> poller.warning().stream()).toList();
   }
 
   /** What each kind has done so far. */
-  public Collection<SourceStats> figures() {
+  public Collection<SourceStats> stats() {
     Map<String, SourceStats> byKind = new LinkedHashMap<>();
-    watches.forEach(
-        watch -> byKind.merge(watch.figures().kind(), watch.figures(), SourceStats::plus));
+    pollers.forEach(
+        poller -> byKind.merge(poller.stats().kind(), poller.stats(), SourceStats::plus));
     return byKind.values();
   }
 
-  /** Stops looking; nothing is told afterwards. */
+  /** Stops polling and notifying the listener. */
   @Override
   public void close() {
     listener = found -> {};
-    Stream.of(timer, looks).forEach(ExecutorService::shutdownNow);
+    Stream.of(timer, workers).forEach(ExecutorService::shutdownNow);
     sources.close();
   }
 }

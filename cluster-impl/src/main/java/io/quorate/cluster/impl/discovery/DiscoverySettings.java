@@ -7,11 +7,11 @@ package io.quorate.cluster.impl.discovery;
 import java.time.Duration;
 
 /**
- * How often and how long is looked.
+ * The interval and timeout of polling.
  *
  * @param nodeId this node's id, for messages
- * @param refresh how long after a look the next one begins
- * @param timeout how long one look may take
+ * @param refresh how long after a poll the next one begins
+ * @param timeout how long one poll may take
  * @param forming whether this node may form a cluster, and has to know which hosts do not exist
  */
 public record DiscoverySettings(

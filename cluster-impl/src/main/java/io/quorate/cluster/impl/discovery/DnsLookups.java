@@ -58,7 +58,7 @@ final class DnsLookups {
   }
 
   /** Notices when the system has other name servers now. */
-  void begin() {
+  void refreshServers() {
     NameServers.Config now = servers.current();
     if (!now.equals(config)) {
       config = now;
@@ -67,7 +67,7 @@ final class DnsLookups {
   }
 
   private LookupSession session(NameServers.Config from) {
-    // so that the last try ends, and names the servers, before the whole look is given up
+    // so that the last try ends, and names the servers, before the whole poll is given up
     Duration perServer = timeout.multipliedBy(3).dividedBy(4L * TRIES * from.servers().size());
     List<Resolver> resolvers = new ArrayList<>();
     for (InetSocketAddress server : from.servers()) {
@@ -91,9 +91,9 @@ final class DnsLookups {
   /**
    * The records of a name, none when there are none.
    *
-   * @throws DiscoveryFailure when that cannot be found out
+   * @throws DiscoveryException when that cannot be found out
    */
-  List<Record> records(String name, int type) throws DiscoveryFailure {
+  List<Record> records(String name, int type) throws DiscoveryException {
     try {
       return session
           .lookupAsync(Name.fromString(name), type)
@@ -101,7 +101,7 @@ final class DnsLookups {
           .join()
           .getRecords();
     } catch (TextParseException e) {
-      throw new DiscoveryFailure(name + " is not a name of DNS; correct it");
+      throw new DiscoveryException(name + " is not a name of DNS; correct it");
     } catch (CompletionException e) {
       return failed(name, type, e.getCause() == null ? e : e.getCause());
     } catch (RuntimeException e) {
@@ -109,19 +109,19 @@ final class DnsLookups {
     }
   }
 
-  private List<Record> failed(String name, int type, Throwable cause) throws DiscoveryFailure {
+  private List<Record> failed(String name, int type, Throwable cause) throws DiscoveryException {
     if (cause instanceof NoSuchDomainException || cause instanceof NoSuchRRSetException) {
       return List.of();
     }
     String asked = "%s of %s from %s".formatted(Type.string(type), name, config.servers());
     if (cause instanceof ServerFailedException) {
-      throw new DiscoveryFailure("the name server failed to tell " + asked + " (SERVFAIL)");
+      throw new DiscoveryException("the name server failed to tell " + asked + " (SERVFAIL)");
     }
     if (cause instanceof IOException) {
-      throw new DiscoveryFailure(
+      throw new DiscoveryException(
           "no answer for %s within %s; see that the name server is there, or set quorate.discovery.dns-servers"
               .formatted(asked, timeout));
     }
-    throw new DiscoveryFailure("no usable answer for " + asked + ": " + cause.getMessage());
+    throw new DiscoveryException("no usable answer for " + asked + ": " + cause.getMessage());
   }
 }

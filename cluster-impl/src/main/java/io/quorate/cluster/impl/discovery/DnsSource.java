@@ -18,7 +18,7 @@ import org.xbill.DNS.Record;
 import org.xbill.DNS.SRVRecord;
 import org.xbill.DNS.Type;
 
-/** The records of one name. One thread at a time. */
+/** Discovers members from the SRV, A and AAAA records of one name. One thread at a time. */
 final class DnsSource implements DiscoverySource {
   private static final Logger LOG = LoggerFactory.getLogger(DnsSource.class);
 
@@ -41,8 +41,8 @@ final class DnsSource implements DiscoverySource {
   }
 
   @Override
-  public List<HostPort> look() throws DiscoveryFailure {
-    lookups.begin();
+  public List<HostPort> look() throws DiscoveryException {
+    lookups.refreshServers();
     List<HostPort> found = new ArrayList<>();
     boolean service = false;
     if (name.port() == 0) {
@@ -57,7 +57,7 @@ final class DnsSource implements DiscoverySource {
       found.addAll(addresses(name.name(), name.port() == 0 ? defaultPort : name.port()));
     }
     if (found.isEmpty()) {
-      throw new DiscoveryFailure(missing(service));
+      throw new DiscoveryException(missing(service));
     }
     return found.stream().distinct().toList();
   }
@@ -73,13 +73,13 @@ final class DnsSource implements DiscoverySource {
     return kubernetes && service.getPort() != defaultPort && service.getPort() != ownPort;
   }
 
-  private List<HostPort> members(SRVRecord service) throws DiscoveryFailure {
+  private List<HostPort> members(SRVRecord service) throws DiscoveryException {
     String target = service.getTarget().toString();
     boolean none = target.equals(".") || service.getPort() == 0; // RFC 2782: decidedly not here
     return none ? List.of() : addresses(target, service.getPort());
   }
 
-  private List<HostPort> addresses(String host, int port) throws DiscoveryFailure {
+  private List<HostPort> addresses(String host, int port) throws DiscoveryException {
     List<HostPort> found = new ArrayList<>();
     for (Record answer : lookups.records(host, Type.A)) {
       found.add(member(((ARecord) answer).getAddress(), port));
@@ -88,7 +88,7 @@ final class DnsSource implements DiscoverySource {
       for (Record answer : lookups.records(host, Type.AAAA)) {
         found.add(member(((AAAARecord) answer).getAddress(), port));
       }
-    } catch (DiscoveryFailure e) {
+    } catch (DiscoveryException e) {
       if (found.isEmpty()) {
         throw e;
       }

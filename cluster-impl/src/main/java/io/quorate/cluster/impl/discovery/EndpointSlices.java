@@ -24,7 +24,7 @@ import java.util.TreeSet;
  * @param port of every address, where no name is given
  */
 record EndpointSlices(String service, String portName, int port) {
-  List<HostPort> members(JsonObject list) throws DiscoveryFailure {
+  List<HostPort> members(JsonObject list) throws DiscoveryException {
     List<HostPort> found = new ArrayList<>();
     Set<String> names = new TreeSet<>();
     boolean some = false;
@@ -38,7 +38,7 @@ record EndpointSlices(String service, String portName, int port) {
     }
     // While a port is rolled out, slices of old pods lack it.
     if (some && found.isEmpty()) {
-      throw new DiscoveryFailure(
+      throw new DiscoveryException(
           "service %s has no port %s, only %s; correct quorate.discovery.kubernetes-port-name"
               .formatted(service, portName, names));
     }

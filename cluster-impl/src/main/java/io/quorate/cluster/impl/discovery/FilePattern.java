@@ -31,9 +31,9 @@ final class FilePattern {
   /**
    * The files as they are now, in order of their names.
    *
-   * @throws DiscoveryFailure when there is none or one cannot be read
+   * @throws DiscoveryException when there is none or one cannot be read
    */
-  List<Text> read() throws DiscoveryFailure {
+  List<Text> read() throws DiscoveryException {
     List<Text> texts = new ArrayList<>();
     for (Path file : files()) {
       texts.add(new Text(file, text(file)));
@@ -41,7 +41,7 @@ final class FilePattern {
     return texts;
   }
 
-  private List<Path> files() throws DiscoveryFailure {
+  private List<Path> files() throws DiscoveryException {
     int slash = Math.max(path.lastIndexOf('/'), path.lastIndexOf(File.separatorChar));
     String name = path.substring(slash + 1);
     if (!name.matches(".*[*?\\[{].*") || exists(path)) {
@@ -52,11 +52,11 @@ final class FilePattern {
     try (DirectoryStream<Path> entries = Files.newDirectoryStream(directory, name)) {
       entries.forEach(found::add);
     } catch (IOException | PatternSyntaxException e) {
-      throw new DiscoveryFailure("%s=%s cannot be read: %s".formatted(KEY, path, e));
+      throw new DiscoveryException("%s=%s cannot be read: %s".formatted(KEY, path, e));
     }
     found.removeIf(file -> !Files.isRegularFile(file));
     if (found.isEmpty()) {
-      throw new DiscoveryFailure("%s=%s matches no file; write one".formatted(KEY, path));
+      throw new DiscoveryException("%s=%s matches no file; write one".formatted(KEY, path));
     }
     return found.stream().sorted().toList();
   }
@@ -70,23 +70,23 @@ final class FilePattern {
     }
   }
 
-  private static Path pathOf(String text) throws DiscoveryFailure {
+  private static Path pathOf(String text) throws DiscoveryException {
     try {
       return Path.of(text);
     } catch (InvalidPathException e) {
-      throw new DiscoveryFailure("%s=%s is not a path: %s".formatted(KEY, text, e.getReason()));
+      throw new DiscoveryException("%s=%s is not a path: %s".formatted(KEY, text, e.getReason()));
     }
   }
 
   /** Reading a pipe would wait for a writer. */
-  private static String text(Path file) throws DiscoveryFailure {
+  private static String text(Path file) throws DiscoveryException {
     try {
       if (Files.exists(file) && !Files.isRegularFile(file)) {
         throw new IOException("it is no regular file");
       }
       return TextFile.read(file);
     } catch (IOException e) {
-      throw new DiscoveryFailure("%s=%s: %s".formatted(KEY, file, e.getMessage()));
+      throw new DiscoveryException("%s=%s: %s".formatted(KEY, file, e.getMessage()));
     }
   }
 }

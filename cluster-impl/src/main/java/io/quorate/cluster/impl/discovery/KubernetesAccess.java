@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/** Where a pod finds the API of Kubernetes, and what it is called itself. */
+/** Creates a {@link KubernetesApi} source from the pod's environment and service account. */
 final class KubernetesAccess {
   /** Every pod has it, unless its service account is not mounted. */
   static final Path ACCOUNT = Path.of("/var/run/secrets/kubernetes.io/serviceaccount");

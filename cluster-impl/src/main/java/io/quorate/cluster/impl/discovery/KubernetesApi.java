@@ -30,7 +30,7 @@ import org.eclipse.parsson.JsonProviderImpl;
 
 /**
  * The endpoint slices of a service ({@code discovery.k8s.io/v1}), asked of the API of Kubernetes
- * with the service account of the pod. Each look reads the account's files anew, as Kubernetes
+ * with the service account of the pod. Each poll reads the account's files anew, as Kubernetes
  * replaces them, and leaves no connection behind. One thread at a time.
  */
 final class KubernetesApi implements DiscoverySource {
@@ -64,7 +64,7 @@ final class KubernetesApi implements DiscoverySource {
   }
 
   @Override
-  public List<HostPort> look() throws DiscoveryFailure, InterruptedException {
+  public List<HostPort> look() throws DiscoveryException, InterruptedException {
     String token = token();
     List<HostPort> found = new ArrayList<>();
     HttpClient client = client();
@@ -72,14 +72,14 @@ final class KubernetesApi implements DiscoverySource {
       String next = "";
       int page = 0;
       do {
-        JsonObject answer = ask(client, token, next);
+        JsonObject answer = fetchPage(client, token, next);
         found.addAll(slices.members(answer));
         next =
             answer.get("metadata") instanceof JsonObject about
                 ? about.getString("continue", "")
                 : "";
         if (++page > MAX_PAGES) {
-          throw new DiscoveryFailure(
+          throw new DiscoveryException(
               "service %s has more than %d endpoint slices; name another in quorate.discovery.kubernetes-service"
                   .formatted(target.service(), MAX_PAGES * PAGE));
         }
@@ -90,7 +90,7 @@ final class KubernetesApi implements DiscoverySource {
     return found.stream().distinct().toList();
   }
 
-  private HttpClient client() throws DiscoveryFailure {
+  private HttpClient client() throws DiscoveryException {
     Path ca = account.resolve("ca.crt");
     try {
       return HttpClient.newBuilder()
@@ -100,28 +100,28 @@ final class KubernetesApi implements DiscoverySource {
           .sslContext(ClientTls.of("the service account's ca.crt", ca, target.api().getHost()))
           .build();
     } catch (BadCredentialsException e) {
-      throw new DiscoveryFailure("the API of Kubernetes cannot be trusted: " + e.getMessage());
+      throw new DiscoveryException("the API of Kubernetes cannot be trusted: " + e.getMessage());
     }
   }
 
-  private String token() throws DiscoveryFailure {
+  private String token() throws DiscoveryException {
     Path file = account.resolve("token");
     try {
       String token = Files.readString(file).strip();
       if (!TOKEN.matcher(token).matches()) {
-        throw new DiscoveryFailure(file + " holds no token");
+        throw new DiscoveryException(file + " holds no token");
       }
       return token;
     } catch (IOException e) {
-      throw new DiscoveryFailure(
+      throw new DiscoveryException(
           file
               + " cannot be read; kind kubernetes-api needs a pod whose service account's token is"
               + " mounted (automountServiceAccountToken)");
     }
   }
 
-  private JsonObject ask(HttpClient client, String token, String next)
-      throws DiscoveryFailure, InterruptedException {
+  private JsonObject fetchPage(HttpClient client, String token, String next)
+      throws DiscoveryException, InterruptedException {
     HttpRequest request =
         HttpRequest.newBuilder(uri(next))
             .timeout(timeout)
@@ -135,12 +135,12 @@ final class KubernetesApi implements DiscoverySource {
         check(response.statusCode());
         byte[] bytes = body.readNBytes(MAX_BODY + 1);
         if (bytes.length > MAX_BODY) {
-          throw new DiscoveryFailure("the API of Kubernetes answers with more than 8 MiB");
+          throw new DiscoveryException("the API of Kubernetes answers with more than 8 MiB");
         }
         return new JsonProviderImpl().createReader(new ByteArrayInputStream(bytes)).readObject();
       }
     } catch (SSLException e) {
-      throw new DiscoveryFailure(
+      throw new DiscoveryException(
           "the API of Kubernetes at "
               + target.api()
               + " cannot be trusted with "
@@ -148,28 +148,28 @@ final class KubernetesApi implements DiscoverySource {
               + ": "
               + e.getMessage());
     } catch (IOException e) {
-      throw new DiscoveryFailure(
+      throw new DiscoveryException(
           "the API of Kubernetes at " + target.api() + " does not answer: " + e);
     } catch (JsonException | ClassCastException e) {
-      throw new DiscoveryFailure("the API of Kubernetes does not answer in JSON: " + e);
+      throw new DiscoveryException("the API of Kubernetes does not answer in JSON: " + e);
     }
   }
 
-  private void check(int status) throws DiscoveryFailure {
+  private void check(int status) throws DiscoveryException {
     switch (status) {
       case 200 -> {}
       case 401 ->
-          throw new DiscoveryFailure(
+          throw new DiscoveryException(
               "the API of Kubernetes answers 401: it does not accept "
                   + account.resolve("token")
                   + "; check that it is of this cluster and has not expired");
       case 403 ->
-          throw new DiscoveryFailure(
+          throw new DiscoveryException(
               "the API of Kubernetes answers 403; let the pod's service account list endpointslices"
                   + " of discovery.k8s.io in namespace "
                   + target.namespace());
       default ->
-          throw new DiscoveryFailure(
+          throw new DiscoveryException(
               "the API of Kubernetes at " + target.api() + " answers " + status);
     }
   }

@@ -30,13 +30,13 @@ final class ListSource implements DiscoverySource {
   }
 
   @Override
-  public List<HostPort> look() throws DiscoveryFailure {
-    String said = variable.isEmpty() ? null : environment.apply(variable);
-    if (said != null && !said.isBlank()) {
-      return AddressList.parse("$" + variable, said);
+  public List<HostPort> look() throws DiscoveryException {
+    String content = variable.isEmpty() ? null : environment.apply(variable);
+    if (content != null && !content.isBlank()) {
+      return AddressList.parse("$" + variable, content);
     }
     if (files == null) {
-      throw new DiscoveryFailure(
+      throw new DiscoveryException(
           "$" + variable + " is not set; set it to host:port of members, comma separated");
     }
     List<HostPort> found = new ArrayList<>();

@@ -13,12 +13,14 @@ import org.xbill.DNS.config.ResolvConfResolverConfigProvider;
 
 /** Which name servers to ask, and where to look for names that are not whole. */
 final class NameServers {
-  private final List<InetSocketAddress> given;
+  private final List<InetSocketAddress> configured;
 
   /** These, or the system's when there are none. */
-  NameServers(List<HostPort> given) {
-    this.given =
-        given.stream().map(server -> new InetSocketAddress(server.host(), server.port())).toList();
+  NameServers(List<HostPort> configured) {
+    this.configured =
+        configured.stream()
+            .map(server -> new InetSocketAddress(server.host(), server.port()))
+            .toList();
   }
 
   /**
@@ -30,8 +32,8 @@ final class NameServers {
 
   /** The system's are read anew. Other ways to learn them are tried only where it has no file. */
   Config current() {
-    if (!given.isEmpty()) {
-      return new Config(given, List.of(), 1);
+    if (!configured.isEmpty()) {
+      return new Config(configured, List.of(), 1);
     }
     ResolvConfResolverConfigProvider file = new ResolvConfResolverConfigProvider();
     file.initialize();

@@ -7,7 +7,7 @@ package io.quorate.cluster.impl.discovery;
 import io.quorate.cluster.spi.DiscoverySource;
 
 /**
- * A source and what people call it.
+ * A discovery source with its names for metrics and messages.
  *
  * @param kind as in {@code quorate.discovery.kind}
  * @param title what it looks at, for messages

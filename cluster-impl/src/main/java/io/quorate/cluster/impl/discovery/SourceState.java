@@ -10,13 +10,13 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What one source has said.
+ * The latest result of polling one source.
  *
  * @param addresses the last good list
  * @param names the same as it was written
  * @param missing those in it that have no address
  * @param answered whether there was ever a good list
- * @param failure why the last look failed, if it did
+ * @param failure why the last poll failed, if it did
  */
 record SourceState(
     Set<InetSocketAddress> addresses,
@@ -26,7 +26,7 @@ record SourceState(
     @Nullable String failure) {
   static final SourceState NOTHING = new SourceState(Set.of(), Set.of(), Set.of(), false, null);
 
-  /** This list, of a look that had failed before it came. */
+  /** This list, of a poll that had failed before it came. */
   SourceState late(@Nullable String why) {
     return new SourceState(addresses, names, missing, answered, why);
   }

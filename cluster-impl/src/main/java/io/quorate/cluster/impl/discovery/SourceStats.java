@@ -5,16 +5,16 @@
 package io.quorate.cluster.impl.discovery;
 
 /**
- * What one kind of discovery has done so far.
+ * Counters of one kind of discovery.
  *
  * @param kind as in {@code quorate.discovery.kind}
- * @param looks looks that have ended, failed ones included
- * @param failures looks that have failed
+ * @param polls polls that have ended, failed ones included
+ * @param failures polls that have failed
  * @param addresses addresses it knows now
  */
-public record SourceStats(String kind, long looks, long failures, int addresses) {
+public record SourceStats(String kind, long polls, long failures, int addresses) {
   SourceStats plus(SourceStats other) {
     return new SourceStats(
-        kind, looks + other.looks, failures + other.failures, addresses + other.addresses);
+        kind, polls + other.polls, failures + other.failures, addresses + other.addresses);
   }
 }

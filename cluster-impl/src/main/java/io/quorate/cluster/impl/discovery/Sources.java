@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The sources that the configuration names. */
+/** Creates and closes the sources named by {@code quorate.discovery.kind} and the seeds. */
 public final class Sources implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Sources.class);
 
@@ -55,9 +55,9 @@ public final class Sources implements AutoCloseable {
     Sources sources = new Sources(config);
     List<String> kinds = config.get(ConfigKeys.DISCOVERY_KIND);
     try {
-      sources.seeds();
-      sources.lists(kinds, environment);
-      kinds.forEach(kind -> sources.other(kind, own, environment));
+      sources.addSeeds();
+      sources.addFileOrEnv(kinds, environment);
+      kinds.forEach(kind -> sources.addKind(kind, own, environment));
     } catch (RuntimeException e) {
       sources.close();
       throw e;
@@ -65,7 +65,7 @@ public final class Sources implements AutoCloseable {
     return sources;
   }
 
-  private void other(
+  private void addKind(
       String kind,
       Map<String, DiscoveryProvider> own,
       UnaryOperator<@Nullable String> environment) {
@@ -74,20 +74,20 @@ public final class Sources implements AutoCloseable {
       case "dns" ->
           config
               .get(ConfigKeys.DISCOVERY_DNS_NAMES)
-              .forEach(name -> dns(kind, DnsName.parse(name)));
-      case "kubernetes" -> dns(kind, KubernetesNames.of(config, KubernetesNames.NAMESPACE));
+              .forEach(name -> addDns(kind, DnsName.parse(name)));
+      case "kubernetes" -> addDns(kind, KubernetesNames.of(config, KubernetesNames.NAMESPACE));
       case "kubernetes-api" ->
           add(
               kind,
               "service " + config.get(ConfigKeys.DISCOVERY_KUBERNETES_SERVICE),
               false,
               KubernetesAccess.of(config, KubernetesAccess.ACCOUNT, environment));
-      default -> own(kind, own);
+      default -> addCustom(kind, own);
     }
   }
 
   /** One for each name, so that one that fails does not take the others with it. */
-  private void dns(String kind, DnsName name) {
+  private void addDns(String kind, DnsName name) {
     DnsLookups lookups =
         new DnsLookups(
             config.get(ConfigKeys.DISCOVERY_DNS_SERVERS), config.get(ConfigKeys.DISCOVERY_TIMEOUT));
@@ -112,7 +112,7 @@ public final class Sources implements AutoCloseable {
     return all;
   }
 
-  private void seeds() {
+  private void addSeeds() {
     List<HostPort> seeds = config.get(ConfigKeys.MEMBERSHIP_SEEDS);
     if (!seeds.isEmpty()) {
       add("static", "quorate.membership.seeds", true, () -> seeds);
@@ -120,7 +120,7 @@ public final class Sources implements AutoCloseable {
   }
 
   /** Both kinds read the same list: the variable wins over the file. */
-  private void lists(List<String> kinds, UnaryOperator<@Nullable String> environment) {
+  private void addFileOrEnv(List<String> kinds, UnaryOperator<@Nullable String> environment) {
     String variable = config.get(ConfigKeys.DISCOVERY_FILE_ENV);
     String path = config.get(ConfigKeys.DISCOVERY_FILE_PATH);
     if (kinds.contains("file")) {
@@ -131,8 +131,8 @@ public final class Sources implements AutoCloseable {
     }
   }
 
-  private void own(String kind, Map<String, DiscoveryProvider> providers) {
-    DiscoveryProvider provider = providers.computeIfAbsent(kind, Sources::service);
+  private void addCustom(String kind, Map<String, DiscoveryProvider> providers) {
+    DiscoveryProvider provider = providers.computeIfAbsent(kind, Sources::loadProvider);
     if (provider == null) {
       throw problem(
           "quorate.discovery.kind = \"%s\": there is no such kind; the built-in ones are static,"
@@ -154,7 +154,7 @@ public final class Sources implements AutoCloseable {
     }
   }
 
-  private static @Nullable DiscoveryProvider service(String kind) {
+  private static @Nullable DiscoveryProvider loadProvider(String kind) {
     try {
       return Stream.of(
               ServiceLoader.load(DiscoveryProvider.class),

@@ -25,7 +25,7 @@ public final class EventBus {
   public static final String LOG_NAME = "io.quorate.cluster.events";
 
   private final EventLog log;
-  private final List<Subscriber> subscribers = new CopyOnWriteArrayList<>();
+  private final List<EventSubscriber> subscribers = new CopyOnWriteArrayList<>();
   private LeaderChanged published = new LeaderChanged(Optional.empty(), Optional.empty(), 0);
 
   /** A bus of this node, which delivers on threads of the executor. */
@@ -66,7 +66,7 @@ public final class EventBus {
 
   /** Adds a subscriber, and hands it the first events before any other. */
   public Subscription subscribe(Consumer<? super ClusterEvent> consumer, List<ClusterEvent> first) {
-    Subscriber subscriber = new Subscriber(consumer, threads);
+    EventSubscriber subscriber = new EventSubscriber(consumer, threads);
     synchronized (subscribers) {
       first.forEach(subscriber::offer);
       subscribers.add(subscriber);

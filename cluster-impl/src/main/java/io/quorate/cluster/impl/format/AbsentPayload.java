@@ -6,7 +6,7 @@ package io.quorate.cluster.impl.format;
 
 import org.jspecify.annotations.Nullable;
 
-/** The payload of a call from outside that has none; known by its identity. */
+/** Marks a management call that has no payload; compared by identity. */
 public final class AbsentPayload {
   /** An empty text or no bytes for operations that take such, and null for all others. */
   public static final byte[] BYTES = {};

@@ -88,7 +88,7 @@ final class DirectoryLock implements AutoCloseable {
       if (!locked) {
         return new Attempt(null, "process " + readHolder(channel));
       }
-      sayWho(channel);
+      writeHolder(channel);
       removeDeadClaims(directory, lock.claim);
       return new Attempt(lock, "");
     } catch (OverlappingFileLockException e) {
@@ -122,7 +122,7 @@ final class DirectoryLock implements AutoCloseable {
         null, "another node or deployment in this same process, pid " + currentPid());
   }
 
-  private static void sayWho(FileChannel channel) throws IOException {
+  private static void writeHolder(FileChannel channel) throws IOException {
     channel.truncate(0);
     try {
       channel.write(ByteBuffer.wrap(("pid " + currentPid()).getBytes(StandardCharsets.UTF_8)), 0);

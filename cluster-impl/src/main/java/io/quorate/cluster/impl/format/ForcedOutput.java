@@ -13,9 +13,9 @@ import java.nio.file.StandardOpenOption;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes a large file to disk as it comes: file systems let whoever forces a small file, as the log
- * does for each write, wait for all that is not on disk yet. After a failure it fails for good, as
- * whoever writes may have missed it: a {@link java.io.PrintWriter} keeps failures to itself.
+ * Syncs a large file while it is written, because on some file systems the log's fsync waits for
+ * all unsynced data. After one failure every call fails, as the writer may have missed it: a {@link
+ * java.io.PrintWriter} swallows exceptions.
  */
 public class ForcedOutput extends FilterOutputStream {
   private static final int STEP = 16 << 20;

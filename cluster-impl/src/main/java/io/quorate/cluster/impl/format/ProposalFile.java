@@ -10,13 +10,16 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.Optional;
 
-/** The file of the charter that a node has accepted: there as long as it is bound by it. */
+/**
+ * The file {@code charter} of the data directory. It holds the bootstrap proposal that the node has
+ * accepted, for as long as the node is bound by it.
+ */
 public final class ProposalFile {
   private static final String WRITABLE = "check free space and permissions of its directory";
 
   private final Path file;
 
-  /** The charter of this data directory. */
+  /** The file in this data directory. */
   public ProposalFile(Path root) {
     this.file = root.resolve("charter");
   }

@@ -33,21 +33,22 @@ import org.jspecify.annotations.Nullable;
 final class AnnotatedHandlers {
   private final Class<?> handler;
   private final @Nullable Object bean;
-  private final Problems problems;
+  private final DefinitionProblems problems;
 
-  private AnnotatedHandlers(Class<?> handler, @Nullable Object bean, Problems problems) {
+  private AnnotatedHandlers(Class<?> handler, @Nullable Object bean, DefinitionProblems problems) {
     this.handler = handler;
     this.bean = bean;
     this.problems = problems;
   }
 
   /** The definition that calls a bean; what is wrong is added to the problems. */
-  static HandlerDefinition definition(Object bean, Problems problems) {
+  static HandlerDefinition definition(Object bean, DefinitionProblems problems) {
     return definition(bean.getClass(), bean, problems);
   }
 
   /** The definition of a class, to be checked only; it cannot be called without a bean. */
-  static HandlerDefinition definition(Class<?> type, @Nullable Object bean, Problems problems) {
+  static HandlerDefinition definition(
+      Class<?> type, @Nullable Object bean, DefinitionProblems problems) {
     Class<?> annotated = type;
     while (annotated != null && !annotated.isAnnotationPresent(ClusterHandler.class)) {
       annotated = annotated.getSuperclass();

@@ -49,7 +49,7 @@ public record BoundOperation(
 
   /** What a read's body gets beside the payload: a function of a declared name takes no context. */
   public @Nullable OperationContext readContext() {
-    return takesAnyName() || definition.invoker() instanceof OfMethod ? this : null;
+    return takesAnyName() || definition.invoker() instanceof MethodBased ? this : null;
   }
 
   /**
@@ -148,7 +148,7 @@ public record BoundOperation(
   /** Whether a decoded payload is none although the method cannot be called without. */
   public boolean isMissing(@Nullable Object payload) {
     return payload == null
-        && definition.invoker() instanceof OfMethod
+        && definition.invoker() instanceof MethodBased
         && definition.payloadType() instanceof Class<?> type
         && type.isPrimitive()
         && type != void.class;
@@ -157,7 +157,7 @@ public record BoundOperation(
   /** Whether a decoded payload is no value of the method's type, as JSON Binding may give. */
   public boolean isMisfit(@Nullable Object payload) {
     return payload != null
-        && definition.invoker() instanceof OfMethod
+        && definition.invoker() instanceof MethodBased
         && !GenericTypes.isInstance(definition.payloadType(), payload);
   }
 

@@ -28,18 +28,18 @@ public final class DefinitionCheck {
 
   private record Placed(HandlerDefinition handler, OperationDefinition operation) {}
 
-  private final Problems problems;
+  private final DefinitionProblems problems;
   private final Set<String> handlers = new HashSet<>();
   private final Set<String> subscriptions = new HashSet<>();
   private final Map<String, List<Placed>> byName = new HashMap<>();
 
-  DefinitionCheck(Problems problems) {
+  DefinitionCheck(DefinitionProblems problems) {
     this.problems = problems;
   }
 
   /** Everything that is wrong with these classes as handlers of one node. */
   public static List<DefinitionProblem> check(Collection<Class<?>> classes) {
-    Problems problems = new Problems();
+    DefinitionProblems problems = new DefinitionProblems();
     DefinitionCheck check = new DefinitionCheck(problems);
     for (Class<?> type : classes) {
       check.handler(AnnotatedHandlers.definition(type, null, problems), type.getName());

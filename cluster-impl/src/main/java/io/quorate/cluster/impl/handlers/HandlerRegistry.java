@@ -63,7 +63,7 @@ public final class HandlerRegistry implements AutoCloseable {
       List<HandlerDefinition> definitions,
       List<PayloadCodec> codecs,
       CallScope scope) {
-    Problems problems = new Problems();
+    DefinitionProblems problems = new DefinitionProblems();
     DefinitionCheck check = new DefinitionCheck(problems);
     check.codecs(codecs);
     List<HandlerDefinition> all = new ArrayList<>();

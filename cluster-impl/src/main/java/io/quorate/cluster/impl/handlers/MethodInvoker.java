@@ -19,7 +19,7 @@ import java.util.concurrent.ExecutionException;
 import org.jspecify.annotations.Nullable;
 
 /** Calls an annotated method with its payload and context where it wants them. */
-final class MethodInvoker implements OperationInvoker<Object>, OfMethod {
+final class MethodInvoker implements OperationInvoker<Object>, MethodBased {
   private static final int ABSENT = -1;
 
   private final @Nullable Object bean;

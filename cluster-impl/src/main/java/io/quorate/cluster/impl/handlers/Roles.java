@@ -36,9 +36,9 @@ final class Roles {
 
   private final Set<Class<?>> interfaces = new LinkedHashSet<>();
   private final Class<?> handler;
-  private final Problems problems;
+  private final DefinitionProblems problems;
 
-  Roles(Class<?> handler, Problems problems) {
+  Roles(Class<?> handler, DefinitionProblems problems) {
     this.handler = handler;
     this.problems = problems;
     for (Class<?> type = handler; type != null; type = type.getSuperclass()) {

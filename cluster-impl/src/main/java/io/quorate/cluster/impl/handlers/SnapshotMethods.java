@@ -20,9 +20,9 @@ import org.jspecify.annotations.Nullable;
 final class SnapshotMethods {
   private final Class<?> handler;
   private final @Nullable Object bean;
-  private final Problems problems;
+  private final DefinitionProblems problems;
 
-  SnapshotMethods(Class<?> handler, @Nullable Object bean, Problems problems) {
+  SnapshotMethods(Class<?> handler, @Nullable Object bean, DefinitionProblems problems) {
     this.handler = handler;
     this.bean = bean;
     this.problems = problems;

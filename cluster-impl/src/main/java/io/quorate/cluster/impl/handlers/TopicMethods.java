@@ -21,9 +21,9 @@ final class TopicMethods {
   private static final int ABSENT = -1;
 
   private final @Nullable Object bean;
-  private final Problems problems;
+  private final DefinitionProblems problems;
 
-  TopicMethods(@Nullable Object bean, Problems problems) {
+  TopicMethods(@Nullable Object bean, DefinitionProblems problems) {
     this.bean = bean;
     this.problems = problems;
   }
@@ -67,7 +67,7 @@ final class TopicMethods {
 
   /** Calls a method with payload and message where it wants them. */
   private record TopicMethod(@Nullable Object bean, Method method, int payloadAt, int messageAt)
-      implements TopicInvoker, OfMethod {
+      implements TopicInvoker, MethodBased {
     @Override
     public void invoke(@Nullable Object payload, TopicMessage message) throws Exception {
       @Nullable Object[] arguments = new @Nullable Object[method.getParameterCount()];

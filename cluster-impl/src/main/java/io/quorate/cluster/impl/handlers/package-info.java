@@ -4,7 +4,7 @@
  */
 /**
  * Handlers: finds their operations, checks them, encodes payloads and replies, and calls them.
- * Internal; used by the replicated state and the root package.
+ * Internal; used by the replicated state and {@code operations}.
  */
 @NullMarked
 package io.quorate.cluster.impl.handlers;

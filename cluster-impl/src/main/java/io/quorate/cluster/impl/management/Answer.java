@@ -4,5 +4,5 @@
  */
 package io.quorate.cluster.impl.management;
 
-/** What is answered to a {@link Request}: all at once, or as it happens. */
+/** The response to a {@link Request}, either complete or streamed. */
 public sealed interface Answer permits Reply, StreamedAnswer {}

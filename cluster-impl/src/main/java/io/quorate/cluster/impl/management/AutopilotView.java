@@ -8,7 +8,7 @@ import io.quorate.cluster.impl.reconfiguration.autopilot.Plan;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 
-/** What the cluster's autopilot sees, from any node. */
+/** Reads the leader's autopilot state, from any node. */
 public interface AutopilotView {
   /** This node's own plan; empty while it does not lead. */
   Optional<Plan> own();

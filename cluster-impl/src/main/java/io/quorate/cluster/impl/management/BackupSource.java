@@ -8,7 +8,7 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.util.concurrent.CompletionStage;
 
-/** Takes the state of this node out, for an archive. */
+/** Captures this node's state for a backup archive. */
 @FunctionalInterface
 public interface BackupSource {
   /** What was captured, to be written once and closed. */

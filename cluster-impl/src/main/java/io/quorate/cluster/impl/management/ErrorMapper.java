@@ -12,7 +12,7 @@ import java.util.Objects;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Turns failures into what a client is told. Stack traces stay in the node's log. */
+/** Maps failures to HTTP errors. Stack traces stay in the node's log. */
 final class ErrorMapper {
   private static final Logger LOG = LoggerFactory.getLogger(ErrorMapper.class);
   private static final String RETRY_SECONDS = "1";

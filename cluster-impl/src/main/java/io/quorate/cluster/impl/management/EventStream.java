@@ -23,12 +23,12 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One topic as an answer that goes on until the client leaves, its credentials end or the node
- * stops. Its thread pulls a little and sends it, which waits for the client: what a slow one has
- * not taken stays in the topic.
+ * Streams one topic as server-sent events until the client leaves, its credentials expire or the
+ * node stops. Its thread fetches a small batch and blocks while sending it, so a slow client's
+ * backlog stays in the topic.
  *
- * <p>A node that cannot serve the topic yet answers all the same, and begins when it can: browsers
- * never come again after a refusal.
+ * <p>A node that cannot serve the topic yet accepts the request and starts when it can, because
+ * browsers do not reconnect after a refusal.
  */
 final class EventStream implements StreamedAnswer {
   private static final int FETCH_MESSAGES = 64;
@@ -37,9 +37,9 @@ final class EventStream implements StreamedAnswer {
 
   private final Supplier<Opened> opening;
   private final String about;
-  private final RecentCheck standing;
+  private final CachedCheck authorized;
   private final Json json;
-  private final ErrorMapper problems;
+  private final ErrorMapper errors;
   private final Duration heartbeat;
   private final Runnable whenClosed;
   private final CountDownLatch closed = new CountDownLatch(1);
@@ -57,23 +57,23 @@ final class EventStream implements StreamedAnswer {
    *
    * @param opening opens the feed, or fails
    * @param about what the client is greeted with
-   * @param standing whether the client may still read
+   * @param authorized whether the client may still read
    * @param heartbeat how long it is silent at the most
    * @param whenClosed runs once, when it is closed
    */
   EventStream(
       Supplier<Opened> opening,
       String about,
-      RecentCheck standing,
+      CachedCheck authorized,
       Json json,
-      ErrorMapper problems,
+      ErrorMapper errors,
       Duration heartbeat,
       Runnable whenClosed) {
     this.opening = opening;
     this.about = about;
-    this.standing = standing;
+    this.authorized = authorized;
     this.json = json;
-    this.problems = problems;
+    this.errors = errors;
     this.heartbeat = heartbeat;
     this.whenClosed = whenClosed;
   }
@@ -84,7 +84,7 @@ final class EventStream implements StreamedAnswer {
     try {
       now = opening.get();
     } catch (ClusterException e) {
-      if (problems.of(e).status() < 500) {
+      if (errors.of(e).status() < 500) {
         throw e;
       }
       return;
@@ -126,7 +126,7 @@ final class EventStream implements StreamedAnswer {
       }
       follow(topic.feed(), events);
     } catch (ClusterException e) {
-      end(events, problems.of(e));
+      end(events, errors.of(e));
     }
   }
 
@@ -149,7 +149,7 @@ final class EventStream implements StreamedAnswer {
           return opened;
         }
       }
-      if (!standing.holds()) {
+      if (!authorized.holds()) {
         return null;
       }
       if (closed.await(RETRY_MILLIS, TimeUnit.MILLISECONDS)) {
@@ -167,7 +167,7 @@ final class EventStream implements StreamedAnswer {
     while (true) {
       try {
         List<TopicDelivery> deliveries = next.get(heartbeat.toMillis(), TimeUnit.MILLISECONDS);
-        if (!standing.holds()) {
+        if (!authorized.holds()) {
           end(events, expired());
           return;
         }
@@ -177,14 +177,14 @@ final class EventStream implements StreamedAnswer {
         events.flush();
         next = topic.fetch(FETCH_MESSAGES, FETCH_BYTES);
       } catch (TimeoutException e) {
-        if (!standing.holds()) {
+        if (!authorized.holds()) {
           end(events, expired());
           return;
         }
         events.comment("");
         events.flush();
       } catch (ExecutionException e) {
-        end(events, problems.of(Objects.requireNonNullElse(e.getCause(), e)));
+        end(events, errors.of(Objects.requireNonNullElse(e.getCause(), e)));
         return;
       }
     }

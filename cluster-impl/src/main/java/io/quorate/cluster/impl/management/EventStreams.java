@@ -12,25 +12,28 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.Semaphore;
 
-/** Opens topics as streams of events: so many at once and no more. Safe for use from any thread. */
+/** Opens {@link EventStream}s and limits how many run at once. Safe for use from any thread. */
 public final class EventStreams {
   static final String PATH = "/topics/";
   private static final String LAST_EVENT_ID = "Last-Event-ID";
 
   private final ManagementService service;
   private final Json json;
-  private final Semaphore places;
+  private final Semaphore permits;
   private final Duration heartbeat;
-  private final RequestAuthorizer guard;
+  private final RequestAuthorizer authorizer;
 
   /** Streams of what a node's topics hold. */
   public EventStreams(
-      ManagementService service, Json json, ManagementSettings settings, RequestAuthorizer guard) {
+      ManagementService service,
+      Json json,
+      ManagementSettings settings,
+      RequestAuthorizer authorizer) {
     this.service = service;
     this.json = json;
-    this.places = new Semaphore(settings.maxStreams());
+    this.permits = new Semaphore(settings.maxStreams());
     this.heartbeat = settings.heartbeat();
-    this.guard = guard;
+    this.authorizer = authorizer;
   }
 
   /** The stream that is asked for; blocks when this node has to learn whether it is new enough. */
@@ -43,7 +46,7 @@ public final class EventStreams {
               + "; durable subscribers come over gRPC, quorate.cluster.v1.Replication");
     }
     StartPoint start = start(request);
-    if (!places.tryAcquire()) {
+    if (!permits.tryAcquire()) {
       throw Problem.of(503, "BUSY", "too many streams of events are open at this node")
           .withHeader("Retry-After", "1");
     }
@@ -51,12 +54,12 @@ public final class EventStreams {
         new EventStream(
             () -> opened(topic, start),
             "topic " + topic + " at node " + service.nodeId(),
-            guard.standing(
+            authorizer.accessCheck(
                 request.certificates(), request.header("authorization").orElse(null), Role.VIEWER),
             json,
             new ErrorMapper(service.nodeId()),
             heartbeat,
-            places::release);
+            permits::release);
     try {
       stream.open();
       return stream;

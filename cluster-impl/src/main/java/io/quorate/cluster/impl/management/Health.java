@@ -7,7 +7,7 @@ package io.quorate.cluster.impl.management;
 import java.util.List;
 
 /**
- * Whether something holds, and why not.
+ * The result of a liveness or readiness check.
  *
  * @param reasons why it does not hold; empty when it does
  * @param warnings what somebody should see to, whether it holds or not

@@ -12,11 +12,10 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * The names that requests may give the node in their {@code Host} (RFC 9110 §7.2). A page can make
- * its own name lead to loopback (DNS rebinding) and is of the same origin as the node then, but its
- * browser still sends that name. So a port that is on loopback, and asks nobody who they are, is
- * known by addresses, which no name server gives out, by {@code localhost} and by what it was
- * configured with. Immutable.
+ * Protects against DNS rebinding by checking the {@code Host} header (RFC 9110 §7.2). A web page
+ * can point its own name at loopback and so share the node's origin, but the browser still sends
+ * that name. An unauthenticated loopback port therefore accepts only IP addresses, {@code
+ * localhost} and its configured names. Immutable.
  */
 public final class HostHeaderCheck {
   /** Of ports that ask who calls, or that were opened to a network that is trusted. */

@@ -55,7 +55,7 @@ public final class Json implements AutoCloseable {
     try {
       return jsonb.fromJson(text, OBJECT);
     } catch (JsonbException | JsonException e) {
-      throw new IllegalArgumentException("it is not well-formed JSON" + place(e), e);
+      throw new IllegalArgumentException("it is not well-formed JSON" + location(e), e);
     }
   }
 
@@ -68,7 +68,7 @@ public final class Json implements AutoCloseable {
   }
 
   /** Where the parser stopped, if it said so. */
-  private static String place(Throwable failure) {
+  private static String location(Throwable failure) {
     for (Throwable t = failure; t != null; t = t.getCause()) {
       if (t instanceof jakarta.json.stream.JsonParsingException parsing) {
         return " (line "

@@ -63,7 +63,7 @@ public final class JsonFields {
   }
 
   /** The id of the node that a change is about; noted for the audit log before it is checked. */
-  String target(String field, Target target) {
+  String target(String field, AuditTarget target) {
     if (fields.get(field) instanceof String text) {
       target.set(text);
     }

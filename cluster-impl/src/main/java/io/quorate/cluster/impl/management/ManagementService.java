@@ -31,19 +31,12 @@ import io.quorate.cluster.impl.topics.delivery.TopicReader;
 import io.quorate.cluster.spi.NodeHealth;
 import java.lang.reflect.Type;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.Collection;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CompletionStage;
-import java.util.function.BiFunction;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * What management offers, free of any protocol. Methods that ask the cluster block, within a bound,
@@ -51,19 +44,14 @@ import org.slf4j.LoggerFactory;
  * thread.
  */
 public final class ManagementService {
-  private static final Logger LOG = LoggerFactory.getLogger(ManagementService.class);
-
-  /** What the node may take on top of a call's own deadline to report how it ended. */
-  private static final Duration GRACE = Duration.ofSeconds(2);
-
   /** At least; the leader gives a newcomer ten seconds to answer and the change fifteen. */
   private static final Duration CHANGE_TIMEOUT = Duration.ofSeconds(28);
 
   private final Cluster cluster;
-  private final LeaderStatus leaderStatus;
+  private final StatusReader statusReader;
   private final StatusJson statusJson;
   private final NodeCounters counters;
-  private final PrometheusText figures;
+  private final PrometheusText metrics;
   private final NodeHealth health;
   private final DurableSubscribers subscribers;
   private final AutopilotView autopilot;
@@ -80,7 +68,7 @@ public final class ManagementService {
       LeaderStatus leaderStatus,
       StatusJson statusJson,
       NodeCounters counters,
-      PrometheusText figures,
+      PrometheusText metrics,
       NodeHealth health,
       DurableSubscribers subscribers,
       AutopilotView autopilot,
@@ -88,10 +76,11 @@ public final class ManagementService {
       BackupSource backups,
       Supplier<Map<String, Object>> facts) {
     this.cluster = cluster;
-    this.leaderStatus = leaderStatus;
+    this.statusReader =
+        new StatusReader(cluster, leaderStatus, statusJson, settings.leaderTimeout());
     this.statusJson = statusJson;
     this.counters = counters;
-    this.figures = figures;
+    this.metrics = metrics;
     this.health = health;
     this.subscribers = subscribers;
     this.autopilot = autopilot;
@@ -112,55 +101,12 @@ public final class ManagementService {
    * a warning, when it cannot be had.
    */
   public byte[] status() {
-    if (cluster.leadership().isLeader()) {
-      return statusJson.encode(cluster.status());
-    }
-    if (cluster.leadership().leaderId().isPresent()) {
-      try {
-        byte[] bytes = Waiting.await(leaderStatus.fetch(), leaderTimeout);
-        return withOwnWarnings(bytes);
-      } catch (RuntimeException | Waiting.TimedOut | Waiting.Stopped e) {
-        LOG.debug("{}: the leader's status could not be had", nodeId(), e);
-      }
-    }
-    return statusJson.encode(ownView(cluster.status()));
+    return statusReader.read();
   }
 
   /** {@link #status()} for those who do not want JSON. */
   public ClusterStatus clusterStatus() {
     return statusJson.decode(status());
-  }
-
-  /** Checks that the bytes are a status, too. */
-  private byte[] withOwnWarnings(byte[] leaders) {
-    ClusterStatus status = statusJson.decode(leaders);
-    Set<String> warnings = new LinkedHashSet<>(status.warnings());
-    return warnings.addAll(cluster.status().warnings())
-        ? statusJson.encode(withWarnings(status, warnings))
-        : leaders;
-  }
-
-  private static ClusterStatus ownView(ClusterStatus own) {
-    List<String> warnings = new ArrayList<>(own.warnings());
-    warnings.add("the leader could not be reached; this is the view of " + own.nodeId());
-    return withWarnings(own, warnings);
-  }
-
-  private static ClusterStatus withWarnings(ClusterStatus status, Collection<String> warnings) {
-    return new ClusterStatus(
-        status.clusterName(),
-        status.clusterId(),
-        status.nodeId(),
-        status.healthy(),
-        status.role(),
-        status.term(),
-        status.leaderId(),
-        status.leaderAddress(),
-        status.commitIndex(),
-        status.appliedIndex(),
-        status.members(),
-        status.haltReason(),
-        List.copyOf(warnings));
   }
 
   /**
@@ -173,7 +119,7 @@ public final class ManagementService {
     if (own.isPresent()) {
       return autopilotJson.encode(nodeId(), own.get());
     }
-    return await(autopilot.fetch(), leaderTimeout, NotCommittedException::of);
+    return Blocking.await(autopilot.fetch(), leaderTimeout, NotCommittedException::of);
   }
 
   /** Whether this process can make progress at all; a lost quorum does not count against it. */
@@ -187,28 +133,26 @@ public final class ManagementService {
     return new Health(health.readiness(status), NodeHealth.warnings(status));
   }
 
-  /** The node's figures. */
+  /** The node's metrics. */
   public Exposition metrics(Optional<String> accept) {
-    return figures.render(accept);
+    return metrics.render(accept);
   }
 
   /** Adds a member as voter; any node may be asked. Answers the leader's Raft address, if known. */
   public Optional<String> join(String nodeId, String raftAddress) {
     boolean leading = cluster.leadership().isLeader();
     try {
-      await(
-          cluster.admin().join(nodeId, raftAddress),
-          changeTimeout,
-          ManagementService::changeUnknown);
+      Blocking.await(
+          cluster.admin().join(nodeId, raftAddress), changeTimeout, MembershipChangeException::new);
     } catch (ClusterException e) {
-      counters.joinRequest(refusal(e.code()) ? "rejected" : "error");
+      counters.joinRequest(isRefusal(e.code()) ? "rejected" : "error");
       throw e;
     }
     counters.joinRequest(leading ? "accepted" : "forwarded");
     return leaderAddress();
   }
 
-  private static boolean refusal(Code code) {
+  private static boolean isRefusal(Code code) {
     return ErrorMapper.status(code) == 409 || ErrorMapper.status(code) == 404;
   }
 
@@ -219,7 +163,7 @@ public final class ManagementService {
 
   /** Removes a node from the configuration; any node may be asked. */
   public void leave(String nodeId) {
-    await(cluster.admin().leave(nodeId), changeTimeout, ManagementService::changeUnknown);
+    Blocking.await(cluster.admin().leave(nodeId), changeTimeout, MembershipChangeException::new);
   }
 
   /** What operators ask of a running node. */
@@ -231,11 +175,11 @@ public final class ManagementService {
   public byte @Nullable [] appWrite(
       String operation, byte @Nullable [] payload, Optional<Duration> timeout) {
     CompletionStage<byte[]> reply =
-        cluster.appWrite(operation, given(payload), (Type) byte[].class, options(timeout));
-    return await(reply, timeout.orElse(callTimeout), OutcomeUnknownException::new);
+        cluster.appWrite(operation, orAbsent(payload), (Type) byte[].class, options(timeout));
+    return Blocking.await(reply, timeout.orElse(callTimeout), OutcomeUnknownException::new);
   }
 
-  private static byte[] given(byte @Nullable [] payload) {
+  private static byte[] orAbsent(byte @Nullable [] payload) {
     return payload == null ? AbsentPayload.BYTES : payload;
   }
 
@@ -246,13 +190,13 @@ public final class ManagementService {
       ReadConsistency consistency,
       Optional<Duration> timeout) {
     CompletionStage<ReadResult<byte[]>> reply =
-        cluster.appRead(operation, given(payload), byte[].class, consistency, options(timeout));
-    return await(reply, timeout.orElse(callTimeout), StaleReadException::new);
+        cluster.appRead(operation, orAbsent(payload), byte[].class, consistency, options(timeout));
+    return Blocking.await(reply, timeout.orElse(callTimeout), StaleReadException::new);
   }
 
   /** Publishes a message; answers when it is committed. */
   public PublishReceipt publish(String topic, byte[] payload, PublishOptions options) {
-    return await(
+    return Blocking.await(
         cluster.publish(topic, payload, options),
         options.timeout().orElse(callTimeout),
         OutcomeUnknownException::new);
@@ -285,42 +229,24 @@ public final class ManagementService {
       String id, TopicPattern pattern, StartPoint start, Optional<Duration> timeout) {
     Duration bound = timeout.orElse(callTimeout);
     boolean resumed =
-        await(
+        Blocking.await(
             subscribers.subscribe(id, pattern, start, bound), bound, OutcomeUnknownException::new);
     return new Subscribed(subscribers.open(id), resumed);
   }
 
   /** Opens a topic for a reader that keeps its own position. */
   public TopicFeed follow(String topic, StartPoint start) {
-    return await(
+    return Blocking.await(
         subscribers.follow(topic, start, callTimeout), callTimeout, StaleReadException::new);
   }
 
   /** Forgets a durable subscriber. */
   public void unsubscribe(String id, Optional<Duration> timeout) {
     Duration bound = timeout.orElse(callTimeout);
-    await(subscribers.unsubscribe(id, bound), bound, OutcomeUnknownException::new);
+    Blocking.await(subscribers.unsubscribe(id, bound), bound, OutcomeUnknownException::new);
   }
 
   private static CallOptions options(Optional<Duration> timeout) {
     return timeout.map(CallOptions.DEFAULT::withTimeout).orElse(CallOptions.DEFAULT);
-  }
-
-  static ClusterException changeUnknown(Code code, String message) {
-    return new MembershipChangeException(code, message);
-  }
-
-  /** The node ends calls at their deadline; the bound here only holds if it does not. */
-  static <T> T await(
-      CompletionStage<T> stage,
-      Duration timeout,
-      BiFunction<Code, String, ? extends ClusterException> unfinished) {
-    try {
-      return Waiting.await(stage, timeout.plus(GRACE));
-    } catch (Waiting.TimedOut e) {
-      throw unfinished.apply(Code.TIMEOUT, "no outcome after " + timeout);
-    } catch (Waiting.Stopped e) {
-      throw unfinished.apply(Code.CLOSED, "the node closed while the call was under way");
-    }
   }
 }

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** The paths for operators of a running cluster. */
+/** The HTTP endpoints for operators of a running cluster. */
 final class OperatorRoutes {
   private final OperatorService service;
   private final Json json;
@@ -21,14 +21,15 @@ final class OperatorRoutes {
     this.json = json;
   }
 
-  List<Route> all() {
+  List<HttpRoute> all() {
     return List.of(
-        Route.read("/v1/members", "the members this node sees; ?after=", false, this::members),
-        Route.read("/v1/node", "this node alone", false, request -> ok(service.facts())),
-        Route.post("/v1/leader", "hands leadership over", Role.OPERATOR, this::leader),
-        Route.post("/v1/snapshot", "takes a snapshot on this node", Role.OPERATOR, this::snapshot),
-        Route.post("/v1/log-level", "how much is logged", Role.OPERATOR, this::logLevel),
-        Route.post("/v1/backup", "the state as an archive", Role.OPERATOR, this::backup));
+        HttpRoute.read("/v1/members", "the members this node sees; ?after=", false, this::members),
+        HttpRoute.read("/v1/node", "this node alone", false, request -> ok(service.facts())),
+        HttpRoute.post("/v1/leader", "hands leadership over", Role.OPERATOR, this::leader),
+        HttpRoute.post(
+            "/v1/snapshot", "takes a snapshot on this node", Role.OPERATOR, this::snapshot),
+        HttpRoute.post("/v1/log-level", "how much is logged", Role.OPERATOR, this::logLevel),
+        HttpRoute.post("/v1/backup", "the state as an archive", Role.OPERATOR, this::backup));
   }
 
   private Reply members(Request request) {
@@ -81,7 +82,7 @@ final class OperatorRoutes {
     return ok(body);
   }
 
-  private Download backup(Request request) {
+  private BackupDownload backup(Request request) {
     JsonFields fields = JsonFields.of(request, json);
     String consistency = fields.optionalText("consistency").orElse("linearizable");
     if (!consistency.equals("linearizable") && !consistency.equals("local")) {

@@ -8,6 +8,7 @@ import io.quorate.cluster.Cluster;
 import io.quorate.cluster.ClusterException.Code;
 import io.quorate.cluster.ClusterStatus;
 import io.quorate.cluster.Member;
+import io.quorate.cluster.MembershipChangeException;
 import io.quorate.cluster.NotCommittedException;
 import io.quorate.cluster.Suffrage;
 import io.quorate.cluster.impl.telemetry.logging.LogLevels;
@@ -34,7 +35,7 @@ public final class OperatorService {
   private final Cluster cluster;
   private final BackupSource backups;
   private final Supplier<Map<String, Object>> facts;
-  private final Semaphore places = new Semaphore(BACKUPS_AT_ONCE);
+  private final Semaphore permits = new Semaphore(BACKUPS_AT_ONCE);
   private final Duration callTimeout;
   private final MemberChanges changes;
 
@@ -56,13 +57,13 @@ public final class OperatorService {
    */
   public String transferLeadership(Optional<String> nodeId) {
     if (nodeId.isEmpty()) {
-      return ManagementService.await(
-          cluster.admin().transferLeadership(), callTimeout, ManagementService::changeUnknown);
+      return Blocking.await(
+          cluster.admin().transferLeadership(), callTimeout, MembershipChangeException::new);
     }
-    ManagementService.await(
+    Blocking.await(
         cluster.admin().transferLeadership(nodeId.get()),
         callTimeout,
-        ManagementService::changeUnknown);
+        MembershipChangeException::new);
     return nodeId.get();
   }
 
@@ -81,8 +82,8 @@ public final class OperatorService {
               throw NotCommittedException.of(
                   Code.HALTED, cluster.nodeId() + " is halted: " + reason);
             });
-    return ManagementService.await(
-        cluster.admin().snapshot(), timeout.orElse(callTimeout), ManagementService::changeUnknown);
+    return Blocking.await(
+        cluster.admin().snapshot(), timeout.orElse(callTimeout), MembershipChangeException::new);
   }
 
   /** Sets the level of one of this node's loggers, until it is restarted. */
@@ -113,26 +114,26 @@ public final class OperatorService {
   }
 
   /** Captures the state of this node; one backup at a time. */
-  Download backup(boolean current, Optional<Duration> timeout) {
-    if (!places.tryAcquire()) {
+  BackupDownload backup(boolean current, Optional<Duration> timeout) {
+    if (!permits.tryAcquire()) {
       throw Problem.of(
               503, "BUSY", cluster.nodeId() + " is sending a backup already; ask another node")
           .withHeader("Retry-After", "10");
     }
     boolean captured = false;
     try {
-      Download download =
-          new Download(
-              ManagementService.await(
+      BackupDownload download =
+          new BackupDownload(
+              Blocking.await(
                   backups.capture(current),
                   timeout.orElse(callTimeout),
-                  ManagementService::changeUnknown),
-              places);
+                  MembershipChangeException::new),
+              permits);
       captured = true;
       return download;
     } finally {
       if (!captured) {
-        places.release();
+        permits.release();
       }
     }
   }

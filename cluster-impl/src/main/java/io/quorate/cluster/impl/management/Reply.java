@@ -7,7 +7,7 @@ package io.quorate.cluster.impl.management;
 import java.util.Map;
 
 /**
- * What is answered to a {@link Request}.
+ * A complete response to a {@link Request}.
  *
  * @param status the HTTP status
  * @param contentType what the body is

@@ -31,7 +31,7 @@ public record Request(
     String from,
     List<X509Certificate> certificates,
     Supplier<byte[]> body,
-    Target target) {
+    AuditTarget target) {
 
   /** A request about nobody yet. */
   public Request(
@@ -42,7 +42,7 @@ public record Request(
       String from,
       List<X509Certificate> certificates,
       Supplier<byte[]> body) {
-    this(method, path, query, headers, from, certificates, body, new Target());
+    this(method, path, query, headers, from, certificates, body, new AuditTarget());
   }
 
   /** The first value of a header, whatever the case of its name. */

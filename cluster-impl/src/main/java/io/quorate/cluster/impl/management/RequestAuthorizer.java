@@ -15,13 +15,13 @@ import java.util.Objects;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Stands before every request: who asks, may they, and what is written down about it. */
+/** Authenticates the caller of a request, checks its role and writes the audit log. */
 public final class RequestAuthorizer {
   private final Access access;
   private final Audit audit;
   private final HostHeaderCheck names;
 
-  /** A guard that asks for what is configured. */
+  /** An authorizer that asks for what is configured. */
   public RequestAuthorizer(Access access, Audit audit, HostHeaderCheck names) {
     this.access = access;
     this.audit = audit;
@@ -53,14 +53,14 @@ public final class RequestAuthorizer {
   }
 
   /** Whether who was let in for something that goes on would be let in still. */
-  public RecentCheck standing(
+  public CachedCheck accessCheck(
       List<X509Certificate> certificates, @Nullable String authorization, Role role) {
     String shown = Objects.requireNonNullElse(authorization, "");
-    return new RecentCheck(() -> access.isGood(certificates, shown, role));
+    return new CachedCheck(() -> access.isStillAuthorized(certificates, shown, role));
   }
 
   /** Answers a request, or refuses it. */
-  Answer around(Request request, Route route, Supplier<Answer> handler) {
+  Answer around(Request request, HttpRoute route, Supplier<Answer> handler) {
     if (route.role().isEmpty()) {
       return handler.get();
     }

@@ -22,43 +22,47 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** The paths: what each reads from a request and answers in JSON. */
+/**
+ * The table of HTTP endpoints, with the handlers for status, health, membership, writes and reads.
+ */
 public final class Routes {
   private static final String OPENAPI = "openapi.json";
 
   private final ManagementService service;
   private final Json json;
-  private final Map<String, Route> routes = new LinkedHashMap<>();
+  private final Map<String, HttpRoute> routes = new LinkedHashMap<>();
 
   Routes(ManagementService service, Json json, EventStreams streams) {
     this.service = service;
     this.json = json;
-    add(Route.read("/", "these paths", false, this::index));
-    add(Route.read("/status", "the cluster as its leader sees it", true, this::status));
-    add(Route.open("/healthz", "is the process alive; ?ready=true", this::health));
-    add(Route.open("/readyz", "should the node be given work", this::ready));
-    add(Route.read("/metrics", "figures for Prometheus", false, this::metrics));
-    add(Route.read("/openapi.json", "this interface, described", false, this::openapi));
-    add(Route.read("/v1/autopilot", "what the autopilot sees", true, this::autopilot));
-    add(Route.post("/join", "adds a member as voter", Role.OPERATOR, this::join));
-    add(Route.post("/leave", "removes a member", Role.OPERATOR, this::leave));
-    add(Route.post("/appwrite", "runs a write of the application", Role.WRITER, this::appWrite));
-    add(Route.post("/appread", "runs a read of the application", Role.VIEWER, this::appRead));
+    add(HttpRoute.read("/", "these paths", false, this::index));
+    add(HttpRoute.read("/status", "the cluster as its leader sees it", true, this::status));
+    add(HttpRoute.open("/healthz", "is the process alive; ?ready=true", this::health));
+    add(HttpRoute.open("/readyz", "should the node be given work", this::ready));
+    add(HttpRoute.read("/metrics", "figures for Prometheus", false, this::metrics));
+    add(HttpRoute.read("/openapi.json", "this interface, described", false, this::openapi));
+    add(HttpRoute.read("/v1/autopilot", "what the autopilot sees", true, this::autopilot));
+    add(HttpRoute.post("/join", "adds a member as voter", Role.OPERATOR, this::join));
+    add(HttpRoute.post("/leave", "removes a member", Role.OPERATOR, this::leave));
+    add(
+        HttpRoute.post(
+            "/appwrite", "runs a write of the application", Role.WRITER, this::appWrite));
+    add(HttpRoute.post("/appread", "runs a read of the application", Role.VIEWER, this::appRead));
     new OperatorRoutes(service.operators(), json).all().forEach(this::add);
     new TopicRoutes(service, json, streams).all().forEach(this::add);
   }
 
-  private void add(Route route) {
+  private void add(HttpRoute route) {
     routes.put(route.path(), route);
   }
 
-  Optional<Route> find(String path) {
+  Optional<HttpRoute> find(String path) {
     boolean stream =
         path.startsWith(EventStreams.PATH) && path.indexOf('/', EventStreams.PATH.length()) < 0;
     return Optional.ofNullable(routes.get(stream ? TopicRoutes.STREAM : path));
   }
 
-  List<Route> all() {
+  List<HttpRoute> all() {
     return List.copyOf(routes.values());
   }
 

@@ -9,7 +9,8 @@ import java.io.OutputStream;
 import java.util.Map;
 
 /** An answer that is sent while it is made. */
-public sealed interface StreamedAnswer extends Answer, AutoCloseable permits EventStream, Download {
+public sealed interface StreamedAnswer extends Answer, AutoCloseable
+    permits EventStream, BackupDownload {
   /** What it is. */
   String contentType();
 

@@ -15,7 +15,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 
-/** The paths about topics. */
+/** The HTTP endpoints for topics. */
 final class TopicRoutes {
   static final String STREAM = EventStreams.PATH + "{topic}";
   private static final byte[] NOTHING = {};
@@ -31,13 +31,13 @@ final class TopicRoutes {
     this.streams = streams;
   }
 
-  List<Route> all() {
+  List<HttpRoute> all() {
     return List.of(
-        Route.post(
+        HttpRoute.post(
             "/publish", "publishes a message, and tells its number", Role.WRITER, this::publish),
-        Route.post("/appsync", "publishes a message", Role.WRITER, this::appSync),
-        Route.read("/topics", "all topics, and who reads them", false, this::topics),
-        Route.read(STREAM, "a topic as server-sent events; ?from=", false, streams::open));
+        HttpRoute.post("/appsync", "publishes a message", Role.WRITER, this::appSync),
+        HttpRoute.read("/topics", "all topics, and who reads them", false, this::topics),
+        HttpRoute.read(STREAM, "a topic as server-sent events; ?from=", false, streams::open));
   }
 
   private Reply publish(Request request) {

@@ -3,9 +3,9 @@
  * SPDX-License-Identifier: Apache-2.0
  */
 /**
- * Management: what operators and programs ask of a node, over HTTP and JSON or over gRPC. The
- * service knows no protocol; thin adapters carry it. Internal; the root package wires it. Only this
- * package and those below it import Helidon and gRPC.
+ * The management services and their HTTP routes: status, health, metrics, membership, operations
+ * and topics. Internal; wired by the root package. The HTTP and gRPC transports are in {@code
+ * management.net}.
  */
 @NullMarked
 package io.quorate.cluster.impl.management;

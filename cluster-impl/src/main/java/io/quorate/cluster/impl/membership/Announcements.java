@@ -16,10 +16,10 @@ import org.jgroups.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What members say of themselves. The engine's connections tell that somebody is a node of the
- * cluster, and not which; so with TLS each signs what it announces, together with the address that
- * the engine gave it, and nobody can take the id of another or repeat what another has said. Used
- * by one thread.
+ * Creates and verifies the frames that carry a member's {@link NodeInfo}. A JGroups connection
+ * proves that its peer is a node of the cluster, but not which one. So with TLS each node signs its
+ * announcement together with its JGroups address, which prevents impersonation and replay. Used by
+ * one thread.
  */
 final class Announcements {
   private static final byte[] PURPOSE =
@@ -27,11 +27,11 @@ final class Announcements {
 
   private final String clusterName;
   private final Optional<Tls> tls;
-  private @Nullable Made made;
+  private @Nullable Cached cached;
 
   /** What was signed last, and for what. */
-  private record Made(@Nullable Address self, NodeInfo info, int generation, Frame frame) {
-    boolean is(@Nullable Address asked, NodeInfo wanted, int current) {
+  private record Cached(@Nullable Address self, NodeInfo info, int generation, Frame frame) {
+    boolean matches(@Nullable Address asked, NodeInfo wanted, int current) {
       return Objects.equals(self, asked) && info.equals(wanted) && generation == current;
     }
   }
@@ -47,12 +47,14 @@ final class Announcements {
       return new Frame.Announce(info);
     }
     int generation = tls.get().generation();
-    Made last = made;
-    if (last == null || !last.is(self, info, generation)) {
-      byte[] said = NodeInfoCodec.encode(info);
-      Frame frame = new Frame.SignedAnnounce(said, info, tls.get().sign(text(self, said)));
-      last = new Made(self, info, generation, frame);
-      made = last;
+    Cached last = cached;
+    if (last == null || !last.matches(self, info, generation)) {
+      byte[] encodedInfo = NodeInfoCodec.encode(info);
+      Frame frame =
+          new Frame.SignedAnnounce(
+              encodedInfo, info, tls.get().sign(signedBytes(self, encodedInfo)));
+      last = new Cached(self, info, generation, frame);
+      cached = last;
     }
     return last.frame();
   }
@@ -79,7 +81,7 @@ final class Announcements {
       tls.get()
           .check(
               announce.signed(),
-              text(from, announce.said()),
+              signedBytes(from, announce.encodedInfo()),
               info.nodeId(),
               info.incarnation(),
               info.clusterUuid() != null);
@@ -97,18 +99,19 @@ final class Announcements {
     return Optional.empty();
   }
 
-  private byte[] text(@Nullable Address speaker, byte[] said) {
+  private byte[] signedBytes(@Nullable Address sender, byte[] encodedInfo) {
     byte[] cluster = clusterName.getBytes(StandardCharsets.UTF_8);
     ByteBuffer text =
-        ByteBuffer.allocate(PURPOSE.length + cluster.length + 1 + 2 * Long.BYTES + said.length)
+        ByteBuffer.allocate(
+                PURPOSE.length + cluster.length + 1 + 2 * Long.BYTES + encodedInfo.length)
             .put(PURPOSE)
             .put(cluster)
             .put((byte) 0);
-    if (speaker instanceof UUID uuid) {
+    if (sender instanceof UUID uuid) {
       text.putLong(uuid.getMostSignificantBits()).putLong(uuid.getLeastSignificantBits());
     } else {
       text.putLong(0).putLong(0);
     }
-    return text.put(said).array();
+    return text.put(encodedInfo).array();
   }
 }

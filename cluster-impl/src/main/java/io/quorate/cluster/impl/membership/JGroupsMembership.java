@@ -5,13 +5,7 @@
 package io.quorate.cluster.impl.membership;
 
 import io.quorate.cluster.impl.security.Tls;
-import io.quorate.cluster.impl.telemetry.logging.BindFailures;
 import io.quorate.cluster.impl.threads.Threads;
-import io.quorate.cluster.spi.LogCode;
-import java.io.IOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
-import java.net.UnknownHostException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Opens, closes and answers; what happens in between is {@link Session}. */
+/** Implements {@link Membership}: opens, queries and closes a {@link MembershipChannel}. */
 final class JGroupsMembership implements Membership {
   private static final Logger LOG = LoggerFactory.getLogger(JGroupsMembership.class);
 
@@ -40,7 +34,7 @@ final class JGroupsMembership implements Membership {
   private final CountDownLatch closeEnded = new CountDownLatch(1);
 
   private volatile Seeds seeds = Seeds.NONE;
-  private volatile @Nullable Session session;
+  private volatile @Nullable MembershipChannel channel;
   private boolean started;
   private boolean closed;
 
@@ -68,7 +62,7 @@ final class JGroupsMembership implements Membership {
 
   @Override
   public void start() {
-    Session opened;
+    MembershipChannel opened;
     synchronized (this) {
       if (closed) {
         throw new MembershipException("membership of node " + settings.nodeId() + " is closed");
@@ -78,7 +72,7 @@ final class JGroupsMembership implements Membership {
             "membership of node " + settings.nodeId() + " has been started before");
       }
       opened = open();
-      session = opened;
+      channel = opened;
       started = true;
     }
     try {
@@ -93,35 +87,27 @@ final class JGroupsMembership implements Membership {
   }
 
   @Override
-  public synchronized void seek(Seeds wanted) {
+  public synchronized void setSeeds(Seeds wanted) {
     seeds = wanted;
-    Session current = session;
+    MembershipChannel current = channel;
     if (current != null && !closed) {
-      current.seek(wanted);
+      current.setSeeds(wanted);
     }
   }
 
-  private Session open() {
-    InetAddress bind = address("quorate.membership.bind-address", settings.bindHost());
-    String advertised = settings.advertisedHost();
-    InetAddress external =
-        advertised == null ? null : address("quorate.membership.advertised-address", advertised);
-    Sockets sockets = bind(bind);
+  private MembershipChannel open() {
+    LocalEndpoint endpoint = LocalEndpoint.open(settings, tls, threads);
     try {
-      String host = advertised != null ? advertised : settings.bindHost();
-      int port = settings.advertisedPort() > 0 ? settings.advertisedPort() : sockets.port();
-      self.updateAndGet(info -> info.withMembershipAddress(new HostPort(host, port).toString()));
-      InetSocketAddress reached = new InetSocketAddress(external != null ? external : bind, port);
+      self.updateAndGet(info -> info.withMembershipAddress(endpoint.advertisedAddress()));
       Duration heartbeat = settings.suspicionTimeout().dividedBy(6);
-      Stack stack = Stack.create(settings, heartbeat, bind, external, sockets, threads);
+      JGroupsStack stack = JGroupsStack.create(settings, heartbeat, endpoint, threads);
       tls.ifPresent(credentials -> credentials.onReload(this::renew));
-      return new Session(
+      return new MembershipChannel(
           settings,
-          new OwnAddresses(reached, new InetSocketAddress(bind, sockets.port())),
+          endpoint,
           seeds,
           heartbeat,
           stack,
-          sockets,
           self::get,
           new Announcements(settings.clusterName(), tls),
           listener,
@@ -129,38 +115,9 @@ final class JGroupsMembership implements Membership {
           nanos,
           this::close);
     } catch (Exception e) {
-      sockets.close();
+      endpoint.sockets().close();
       throw new MembershipException(
           "membership of node %s cannot be set up: %s".formatted(settings.nodeId(), e), e);
-    }
-  }
-
-  private Sockets bind(InetAddress bind) {
-    try {
-      return Sockets.open(new InetSocketAddress(bind, settings.bindPort()), tls, threads);
-    } catch (IOException e) {
-      throw new MembershipException(
-          "%s quorate.membership.bind-address=%s cannot be bound: %s; stop what listens there, or set another port (0 takes a free one)"
-              .formatted(
-                  BindFailures.code(e),
-                  new HostPort(settings.bindHost(), settings.bindPort()),
-                  e.getMessage()),
-          e);
-    }
-  }
-
-  private static InetAddress address(String key, String host) {
-    try {
-      return InetAddress.getByName(host);
-    } catch (UnknownHostException e) {
-      throw new MembershipException(
-          LogCode.BAD_ADDRESS
-              + " "
-              + key
-              + "="
-              + host
-              + " does not resolve to an address; give one that this machine has",
-          e);
     }
   }
 
@@ -185,7 +142,7 @@ final class JGroupsMembership implements Membership {
               NodeInfoCodec.encode(changed); // refuses what is too large to announce
               return changed;
             });
-    Session current = session;
+    MembershipChannel current = channel;
     if (current != null) {
       LOG.debug("{}: announcing anew", after.nodeId());
       current.reannounce();
@@ -194,12 +151,12 @@ final class JGroupsMembership implements Membership {
 
   @Override
   public MembershipView view() {
-    Session current = session;
+    MembershipChannel current = channel;
     List<NodeInfo> members = new ArrayList<>(List.of(self.get()));
     if (current == null) {
       return new MembershipView(0, members);
     }
-    Snapshot snapshot = current.snapshot();
+    RosterSnapshot snapshot = current.snapshot();
     members.addAll(snapshot.infos().values());
     return new MembershipView(snapshot.viewId(), members);
   }
@@ -209,7 +166,7 @@ final class JGroupsMembership implements Membership {
     if (nodeId.equals(settings.nodeId())) {
       return Optional.of(self.get());
     }
-    Session current = session;
+    MembershipChannel current = channel;
     Map<String, NodeInfo> infos = current == null ? Map.of() : current.snapshot().infos();
     return Optional.ofNullable(infos.get(nodeId));
   }
@@ -219,7 +176,7 @@ final class JGroupsMembership implements Membership {
     if (nodeId.equals(settings.nodeId())) {
       return Optional.of(self.get()).filter(info -> info.incarnation().equals(incarnation));
     }
-    Session current = session;
+    MembershipChannel current = channel;
     return current == null ? Optional.empty() : current.snapshot().member(nodeId, incarnation);
   }
 
@@ -228,21 +185,21 @@ final class JGroupsMembership implements Membership {
     if (nodeId.equals(settings.nodeId())) {
       return 1.0;
     }
-    Session current = session;
+    MembershipChannel current = channel;
     return current == null ? 0.0 : current.health(nodeId);
   }
 
   @Override
   public boolean send(String nodeId, byte kind, byte[] payload) {
     checkSize(payload);
-    Session current = session;
+    MembershipChannel current = channel;
     return current != null && current.send(nodeId, kind, payload);
   }
 
   @Override
   public void broadcast(byte kind, byte[] payload) {
     checkSize(payload);
-    Session current = session;
+    MembershipChannel current = channel;
     if (current != null) {
       current.snapshot().infos().keySet().forEach(to -> current.send(to, kind, payload));
     }
@@ -258,26 +215,26 @@ final class JGroupsMembership implements Membership {
 
   @Override
   public boolean seedsAnswered() {
-    Session current = session;
+    MembershipChannel current = channel;
     return current != null && current.seedsAnswered();
   }
 
   @Override
-  public boolean seeksItself() {
-    Session current = session;
+  public boolean isSeed() {
+    MembershipChannel current = channel;
     return seeds.names().contains(self.get().membershipAddress())
         || (current != null && current.seeksItself());
   }
 
   @Override
   public MembershipCounts counts() {
-    Session current = session;
+    MembershipChannel current = channel;
     return current == null ? new MembershipCounts(0, 0, 0, 0) : current.counts();
   }
 
   /** Opens all connections anew, without a change of views. */
   void renew() {
-    Session current = session;
+    MembershipChannel current = channel;
     if (current != null) {
       current.renew();
     }
@@ -285,13 +242,13 @@ final class JGroupsMembership implements Membership {
 
   /** How often a closing connection was taken for a crash. For tests. */
   long suspicions() {
-    Session current = session;
+    MembershipChannel current = channel;
     return current == null ? 0 : current.suspicions();
   }
 
   /** Stops as a crash would: connections break, nobody is told. For tests. */
   void crash() {
-    Session current = session;
+    MembershipChannel current = channel;
     if (current != null) {
       current.crash();
     }
@@ -300,18 +257,18 @@ final class JGroupsMembership implements Membership {
   @Override
   public void close() {
     boolean first;
-    Session current;
+    MembershipChannel current;
     synchronized (this) {
       first = !closed;
       closed = true;
-      current = session;
+      current = channel;
     }
     if (!first || current == null) {
       awaitEnd(first);
       return;
     }
     try {
-      current.goodbye();
+      current.leave();
       await(startEnded, 1200);
       current.close();
     } finally {

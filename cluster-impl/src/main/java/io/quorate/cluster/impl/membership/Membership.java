@@ -34,7 +34,7 @@ public interface Membership extends AutoCloseable {
    * Looks for members at these addresses from now on, and no longer at others; who is in the view
    * stays there. Nobody is looked for before the first call, which may come before the start.
    */
-  void seek(Seeds seeds);
+  void setSeeds(Seeds seeds);
 
   /**
    * Binds, looks for the seeds and returns once this node has a view of its own, alone if need be:
@@ -93,7 +93,7 @@ public interface Membership extends AutoCloseable {
   boolean seedsAnswered();
 
   /** True when this node's own address is among the seeds. */
-  boolean seeksItself();
+  boolean isSeed();
 
   /** What has been sent and seen so far. */
   MembershipCounts counts();

@@ -4,7 +4,7 @@
  */
 package io.quorate.cluster.impl.membership;
 
-/** What nodes tell each other through membership; part of the protocol. */
+/** The kinds of message that nodes send through membership; part of the wire protocol. */
 public final class MessageKinds {
   /** How far a survivor's log goes, when the leader has crashed. */
   public static final byte LOG_END = 1;

@@ -102,7 +102,7 @@ public record NodeInfo(
   private static void checkAddress(String what, String address) {
     checkText(what, address, MAX_TEXT);
     if (!address.isEmpty()) {
-      HostPort.parse(what, address);
+      AnnouncedAddress.parse(what, address);
     }
   }
 

@@ -125,9 +125,9 @@ final class NodeInfoCodec {
       metadata.put(text(in), text(in));
     }
     SortedMap<String, Integer> shapes = new TreeMap<>();
-    boolean told = in.hasRemaining(); // Nodes up to feature level 6 end here.
+    boolean hasShapes = in.hasRemaining(); // Nodes up to feature level 6 end here.
     for (String operation : operations) {
-      shapes.put(operation, told ? in.getInt() : 0);
+      shapes.put(operation, hasShapes ? in.getInt() : 0);
     }
     return new NodeInfo(
         nodeId,

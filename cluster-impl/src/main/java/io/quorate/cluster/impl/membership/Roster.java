@@ -46,7 +46,7 @@ final class Roster<A extends Comparable<? super A>> {
   private final Map<A, NodeInfo> early = new LinkedHashMap<>();
   private final Map<A, Deque<Frame.User>> waiting = new HashMap<>();
   private final Set<A> leaving = new HashSet<>();
-  private final Set<A> disbelieved = new HashSet<>();
+  private final Set<A> unverified = new HashSet<>();
   private final Map<String, A> members = new HashMap<>();
 
   Roster(A self, String nodeId, MembershipListener listener) {
@@ -60,13 +60,13 @@ final class Roster<A extends Comparable<? super A>> {
    *
    * @return the addresses that were not in the view before
    */
-  List<A> view(Collection<A> present, Collection<? extends Collection<A>> merged) {
+  List<A> onView(Collection<A> present, Collection<? extends Collection<A>> merged) {
     List<A> before = order;
     order = seniority(present, merged);
     Set<A> now = new HashSet<>(order);
     for (A address : before) {
       if (!now.contains(address)) {
-        vanished(address);
+        onRemoved(address);
       }
     }
     List<A> added = new ArrayList<>(order);
@@ -97,10 +97,10 @@ final class Roster<A extends Comparable<? super A>> {
     return result.stream().filter(wanted::contains).distinct().toList();
   }
 
-  private void vanished(A address) {
+  private void onRemoved(A address) {
     NodeInfo info = infos.remove(address);
     waiting.remove(address);
-    disbelieved.remove(address);
+    unverified.remove(address);
     boolean saidGoodbye = leaving.remove(address);
     if (info != null && members.remove(info.nodeId(), address) && !saidGoodbye) {
       LOG.debug("{}: {} at {} failed", nodeId, info.nodeId(), info.membershipAddress());
@@ -131,7 +131,7 @@ final class Roster<A extends Comparable<? super A>> {
   }
 
   /** A member's information. */
-  void announced(A address, NodeInfo info) {
+  void onAnnounce(A address, NodeInfo info) {
     if (!order.contains(address)) {
       early.remove(address);
       early.put(address, info);
@@ -169,7 +169,7 @@ final class Roster<A extends Comparable<? super A>> {
   }
 
   /** A member said goodbye; it is out for us although the view still shows it. */
-  void leaving(A address) {
+  void onLeaving(A address) {
     if (!order.contains(address) || !leaving.add(address)) {
       return;
     }
@@ -190,7 +190,7 @@ final class Roster<A extends Comparable<? super A>> {
       return true;
     }
     if (leaving.contains(address)
-        || disbelieved.contains(address)
+        || unverified.contains(address)
         || (!order.contains(address) && !early.containsKey(address))) {
       return false;
     }
@@ -199,16 +199,16 @@ final class Roster<A extends Comparable<? super A>> {
   }
 
   /** A member said that it is somebody, and could not prove it. */
-  void disbelieved(A address) {
+  void onUnverified(A address) {
     if (order.contains(address)) {
-      disbelieved.add(address);
+      unverified.add(address);
       waiting.remove(address);
     }
   }
 
   /** Members of the view that may still tell who they are; nobody waits for a liar. */
   List<A> awaited() {
-    return unknown().stream().filter(a -> !disbelieved.contains(a)).toList();
+    return unknown().stream().filter(a -> !unverified.contains(a)).toList();
   }
 
   /** Members of the view that have not told who they are. */
@@ -224,7 +224,7 @@ final class Roster<A extends Comparable<? super A>> {
   }
 
   /** Others in the view that claim this node's id. */
-  List<A> rivals() {
+  List<A> duplicates() {
     return others().stream()
         .filter(a -> !leaving.contains(a))
         .filter(a -> infoOf(a).map(NodeInfo::nodeId).filter(nodeId::equals).isPresent())

@@ -52,9 +52,9 @@ final class SecureSockets extends Sockets {
   private volatile SSLSocketFactory factory;
   private final ExecutorService handshakes;
   private final ScheduledExecutorService clock;
-  private final Semaphore places = new Semaphore(MAX_HANDSHAKES);
+  private final Semaphore handshakePermits = new Semaphore(MAX_HANDSHAKES);
   private final BlockingQueue<SSLSocket> ready = new LinkedBlockingQueue<>(MAX_HANDSHAKES);
-  private final Door door = new Door();
+  private final HandshakenServerSocket serverSocket = new HandshakenServerSocket();
 
   SecureSockets(InetSocketAddress address, Tls tls, Threads threads) throws IOException {
     super(address);
@@ -69,7 +69,7 @@ final class SecureSockets extends Sockets {
   @Override
   public ServerSocket createServerSocket(String service) throws IOException {
     checkOpen();
-    return door;
+    return serverSocket;
   }
 
   @Override
@@ -105,7 +105,7 @@ final class SecureSockets extends Sockets {
       Socket socket = null;
       try {
         socket = server().accept();
-        if (!places.tryAcquire()) {
+        if (!handshakePermits.tryAcquire()) {
           tls.refused(
               Plane.MEMBERSHIP,
               String.valueOf(socket.getRemoteSocketAddress()),
@@ -114,7 +114,7 @@ final class SecureSockets extends Sockets {
           continue;
         }
         Socket accepted = socket;
-        handshakes.execute(() -> greet(accepted));
+        handshakes.execute(() -> handshake(accepted));
       } catch (IOException | RejectedExecutionException e) {
         end(socket);
         if (isOpen()) {
@@ -125,7 +125,7 @@ final class SecureSockets extends Sockets {
     }
   }
 
-  private void greet(Socket socket) {
+  private void handshake(Socket socket) {
     try {
       Future<?> bound = clock.schedule(() -> end(socket), HANDSHAKE_MILLIS, TimeUnit.MILLISECONDS);
       SSLSocket secure = (SSLSocket) factory.createSocket(socket, null, true);
@@ -133,7 +133,7 @@ final class SecureSockets extends Sockets {
       secure.setNeedClientAuth(true);
       secure.setEnabledProtocols(PROTOCOLS);
       secure.startHandshake();
-      judge(secure.getSession());
+      verifyPeer(secure.getSession());
       bound.cancel(false);
       if (!ready.offer(secure)) {
         end(secure);
@@ -144,7 +144,7 @@ final class SecureSockets extends Sockets {
       }
       end(socket);
     } finally {
-      places.release();
+      handshakePermits.release();
     }
   }
 
@@ -152,7 +152,7 @@ final class SecureSockets extends Sockets {
    * A session that is resumed (RFC 8446 §2.2) brings the certificates it began with, and no trust
    * manager is asked.
    */
-  private void judge(SSLSession session) throws IOException, CertificateException {
+  private void verifyPeer(SSLSession session) throws IOException, CertificateException {
     Certificate[] shown = session.getPeerCertificates();
     tls.checkCaller(Plane.MEMBERSHIP, Arrays.copyOf(shown, shown.length, X509Certificate[].class));
   }
@@ -176,8 +176,8 @@ final class SecureSockets extends Sockets {
   }
 
   /** What the engine takes for its server socket: it gives out connections that are secure. */
-  private final class Door extends ServerSocket {
-    Door() throws IOException {}
+  private final class HandshakenServerSocket extends ServerSocket {
+    HandshakenServerSocket() throws IOException {}
 
     @Override
     public Socket accept() throws IOException {

@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * word: the coordinator could otherwise not answer a joiner that it has never heard of.
  */
 final class SeedDiscovery extends TCPPING {
-  private final Set<PhysicalAddress> told = ConcurrentHashMap.newKeySet();
+  private final Set<PhysicalAddress> contacted = ConcurrentHashMap.newKeySet();
 
   SeedDiscovery() {
     setId(ClassConfigurator.getProtocolId(TCPPING.class));
@@ -38,27 +38,27 @@ final class SeedDiscovery extends TCPPING {
 
   @Override
   public void findMembers(List<Address> members, boolean initial, Responses responses) {
-    told.clear();
+    contacted.clear();
     super.findMembers(members, initial, responses);
   }
 
   @Override
   protected void handleDiscoveryResponse(PingData data, Address sender) {
-    boolean hearsay =
+    boolean indirect =
         data != null && data.getAddress() != null && !sender.equals(data.getAddress());
-    if (hearsay && !is_server) {
+    if (indirect && !is_server) {
       addDiscoveryResponseToCaches(
           data.getAddress(), data.getLogicalName(), data.getPhysicalAddr());
-      tell(data.getPhysicalAddr()); // and it answers for itself
+      sendRequest(data.getPhysicalAddr()); // and it answers for itself
     } else {
       super.handleDiscoveryResponse(data, sender);
     }
   }
 
-  private void tell(@Nullable PhysicalAddress named) {
+  private void sendRequest(@Nullable PhysicalAddress named) {
     PhysicalAddress own =
         (PhysicalAddress) down_prot.down(new Event(Event.GET_PHYSICAL_ADDRESS, local_addr));
-    if (named == null || named.equals(own) || !told.add(named)) {
+    if (named == null || named.equals(own) || !contacted.add(named)) {
       return;
     }
     Message request =

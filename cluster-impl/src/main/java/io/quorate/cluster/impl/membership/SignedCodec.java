@@ -23,12 +23,12 @@ final class SignedCodec {
   static byte[] encode(Frame.SignedAnnounce announce) {
     byte[] signature = announce.signed().signature();
     List<byte[]> chain = announce.signed().chain();
-    int length = 3 * Integer.BYTES + announce.said().length + signature.length;
+    int length = 3 * Integer.BYTES + announce.encodedInfo().length + signature.length;
     for (byte[] certificate : chain) {
       length += Integer.BYTES + certificate.length;
     }
     ByteBuffer out = ByteBuffer.allocate(length);
-    put(out, announce.said());
+    put(out, announce.encodedInfo());
     put(out, signature);
     out.putInt(chain.size());
     chain.forEach(certificate -> put(out, certificate));
@@ -41,7 +41,7 @@ final class SignedCodec {
 
   static Frame.SignedAnnounce decode(ByteBuffer in) {
     try {
-      byte[] said = part("node information", in, MAX_SAID);
+      byte[] encodedInfo = part("node information", in, MAX_SAID);
       byte[] signature = part("a signature", in, Signed.MAX_SIGNATURE);
       int count = in.getInt();
       if (count < 0 || count > Signed.MAX_CHAIN) {
@@ -51,8 +51,8 @@ final class SignedCodec {
       for (int i = 0; i < count; i++) {
         chain.add(part("a certificate", in, Signed.MAX_CERTIFICATE));
       }
-      NodeInfo info = NodeInfoCodec.decode(ByteBuffer.wrap(said));
-      return new Frame.SignedAnnounce(said, info, new Signed(signature, chain));
+      NodeInfo info = NodeInfoCodec.decode(ByteBuffer.wrap(encodedInfo));
+      return new Frame.SignedAnnounce(encodedInfo, info, new Signed(signature, chain));
     } catch (BufferUnderflowException e) {
       throw new MalformedFrameException("signed announcement ends too early", e);
     }

@@ -16,8 +16,8 @@ import java.util.Optional;
 import org.jgroups.util.DefaultSocketFactory;
 
 /**
- * The one port of membership, bound before the engine starts: a taken port is then our error with
- * our words, and a free port chosen by the system is never lost between choosing and binding.
+ * Provides JGroups with its sockets. The port is bound before JGroups starts, so that a port in use
+ * gets our error message, and a free port chosen by the system cannot be lost before it is bound.
  */
 class Sockets extends DefaultSocketFactory {
   private static final int BACKLOG = 128;

@@ -16,9 +16,12 @@ import org.jgroups.blocks.cs.Connection;
 import org.jgroups.logging.Slf4jLogImpl;
 import org.jgroups.protocols.TCP;
 
-/** TCP whose connections, once the peer has closed them, are not said goodbye to. */
+/**
+ * The JGroups TCP transport, changed to check incoming frames, to suspect no peer for an expected
+ * close, and to write nothing to a connection that the peer has closed.
+ */
 final class Transport extends TCP {
-  private final Excuses excuses = new Excuses(System::nanoTime);
+  private final ExpectedCloses expectedCloses = new ExpectedCloses(System::nanoTime);
   private volatile boolean dead;
 
   @Override
@@ -38,7 +41,7 @@ final class Transport extends TCP {
     byte[] frame = new byte[length];
     in.readFully(frame);
     if (!dead) {
-      EngineFrame.check(frame, 2 * getMaxLength());
+      TransportFrameCheck.check(frame, 2 * getMaxLength());
       receive(sender, frame, 0, length);
     }
   }
@@ -62,7 +65,7 @@ final class Transport extends TCP {
     List<Connection> old = new ArrayList<>();
     srv.forAllConnections(
         (peer, connection) -> {
-          excuse(peer);
+          expectClose(peer);
           old.add(connection);
         });
     for (Connection connection : old) {
@@ -79,15 +82,15 @@ final class Transport extends TCP {
    */
   @Override
   public void retainAll(Collection<Address> members) {
-    List<Connection> strangers = new ArrayList<>();
+    List<Connection> nonMembers = new ArrayList<>();
     srv.forAllConnections(
         (peer, connection) -> {
           if (!members.contains(peer) && !is_member.test((PhysicalAddress) peer)) {
-            strangers.add(connection);
+            nonMembers.add(connection);
           }
         });
-    for (Connection connection : strangers) {
-      excuses.connection(connection);
+    for (Connection connection : nonMembers) {
+      expectedCloses.addConnection(connection);
       // Elsewhere: its lock may be held for as long as somebody connects to the same address.
       Runnable close = () -> srv.closeConnection(connection, false);
       if (!thread_pool.execute(close)) {
@@ -97,8 +100,8 @@ final class Transport extends TCP {
   }
 
   /** Connections to this peer may close for a while; its heartbeats still count. */
-  void excuse(Address peer) {
-    excuses.peer(peer);
+  void expectClose(Address peer) {
+    expectedCloses.addPeer(peer);
   }
 
   /**
@@ -117,7 +120,7 @@ final class Transport extends TCP {
   }
 
   /** Breaks all connections and is deaf and mute from now on, as after a crash. */
-  void die() {
+  void crash() {
     dead = true;
     clearConnections(false);
   }
@@ -125,7 +128,8 @@ final class Transport extends TCP {
   @Override
   public void connectionClosed(Connection connection) {
     Address peer = connection.peerAddress();
-    if (!excuses.cover(connection, peer) && !(peer != null && isReplaced(peer, connection))) {
+    if (!expectedCloses.contains(connection, peer)
+        && !(peer != null && isReplaced(peer, connection))) {
       super.connectionClosed(connection);
     }
     // the engine would write to a socket that is gone and call that an error
@@ -142,7 +146,7 @@ final class Transport extends TCP {
     private static final int MOST_PER_SECOND = 10;
 
     private long second;
-    private int told;
+    private int logged;
 
     ServerLog() {
       super(Transport.class);
@@ -152,7 +156,7 @@ final class Transport extends TCP {
     public void warn(String format, Object... arguments) {
       if (arguments.length > 0 && "Stream closed".equals(arguments[arguments.length - 1])) {
         debug(format, arguments);
-      } else if (tells()) {
+      } else if (mayLog()) {
         super.warn(format, arguments);
       }
     }
@@ -161,19 +165,19 @@ final class Transport extends TCP {
     public void error(String format, Object... arguments) {
       if (format.contains("graceful close")) {
         debug(format, arguments);
-      } else if (tells()) {
+      } else if (mayLog()) {
         super.error(format, arguments);
       }
     }
 
     /** Strangers must not fill a disk. */
-    private synchronized boolean tells() {
+    private synchronized boolean mayLog() {
       long now = System.nanoTime() / 1_000_000_000L;
       if (now != second) {
         second = now;
-        told = 0;
+        logged = 0;
       }
-      return told++ < MOST_PER_SECOND;
+      return logged++ < MOST_PER_SECOND;
     }
   }
 }

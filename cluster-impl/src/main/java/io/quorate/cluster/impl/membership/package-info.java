@@ -6,8 +6,7 @@
  * Who is reachable, and what each member says about itself: views, joins, departures and failures
  * observed through JGroups.
  *
- * <p>Internal. The root package wires it; no other package imports it except through the wiring.
- * This is the only package that imports {@code org.jgroups}.
+ * <p>Internal. This is the only package that imports {@code org.jgroups}.
  */
 @NullMarked
 package io.quorate.cluster.impl.membership;

@@ -21,9 +21,9 @@ import java.util.TreeMap;
 import java.util.function.BiFunction;
 
 /**
- * Where the nodes of the configuration are reached: where membership sees that storage now, and
- * otherwise where it was last, as this node remembers it and as the replicated table has it. Safe
- * for use from any thread.
+ * Resolves the Raft addresses of configured nodes. The address in the membership view wins; the
+ * fallbacks are the last address that this node saw and the replicated member table. Safe for use
+ * from any thread.
  */
 public final class AddressBook implements PeerAddresses {
   private final BiFunction<String, String, Optional<NodeInfo>> members;
@@ -48,10 +48,10 @@ public final class AddressBook implements PeerAddresses {
   }
 
   @Override
-  public Whereabouts locate(String nodeId, String incarnation) {
+  public Location locate(String nodeId, String incarnation) {
     Optional<String> seen = seen(nodeId, incarnation);
     if (seen.isPresent()) {
-      return new Whereabouts(true, List.of(HostPort.parse(seen.get())));
+      return new Location(true, List.of(HostPort.parse(seen.get())));
     }
     Set<String> known = new LinkedHashSet<>();
     String last = remembered.get(new Storage(nodeId, incarnation));
@@ -64,7 +64,7 @@ public final class AddressBook implements PeerAddresses {
         .map(record -> record.raftAddress())
         .filter(address -> !address.isEmpty())
         .ifPresent(known::add);
-    return new Whereabouts(false, known.stream().flatMap(text -> parsed(text).stream()).toList());
+    return new Location(false, known.stream().flatMap(text -> parsed(text).stream()).toList());
   }
 
   private Optional<String> seen(String nodeId, String incarnation) {
@@ -89,12 +89,12 @@ public final class AddressBook implements PeerAddresses {
   }
 
   /** Remembers an address that somebody gave, until the node is seen. */
-  public void given(String nodeId, String incarnation, String address) {
+  public void setAddress(String nodeId, String incarnation, String address) {
     remember(Map.of(new Storage(nodeId, incarnation), address), remembered.keySet());
   }
 
   /** Remembers where the configured nodes are seen, and forgets those that are no longer such. */
-  public void look(RaftView view) {
+  public void refresh(RaftView view) {
     if (view.peers().isEmpty()) {
       return;
     }

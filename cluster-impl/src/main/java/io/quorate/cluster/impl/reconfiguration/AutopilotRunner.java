@@ -16,6 +16,7 @@ import io.quorate.cluster.impl.reconfiguration.autopilot.Plan;
 import io.quorate.cluster.impl.reconfiguration.autopilot.ServerFacts;
 import io.quorate.cluster.impl.reconfiguration.autopilot.Standing;
 import io.quorate.cluster.impl.reconfiguration.autopilot.Step;
+import io.quorate.cluster.impl.threads.Futures;
 import io.quorate.cluster.spi.LogCode;
 import java.time.Duration;
 import java.util.Map;
@@ -23,33 +24,32 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Lets autopilot look, on the leader, and takes the step that it finds due. Looks are confined to
- * the scheduler's thread; the last plan can be read from any.
+ * Runs {@link Autopilot} periodically on the leader, and executes the step that it plans. Confined
+ * to the scheduler's thread; the last plan can be read from any.
  */
 public final class AutopilotRunner {
   private static final Logger LOG = LoggerFactory.getLogger(AutopilotRunner.class);
 
-  /** How long a node waits with which a step went wrong. */
-  private static final Duration AGAIN = Duration.ofSeconds(5);
+  /** The delay before a failed step is retried. */
+  private static final Duration RETRY_AFTER = Duration.ofSeconds(5);
 
   /** What went wrong with a node, and until when it waits. */
-  private record Failed(String text, long untilNanos) {}
+  private record FailedStep(String text, long untilNanos) {}
 
   private final String nodeId;
   private final Autopilot autopilot;
   private final Consensus consensus;
   private final Membership membership;
-  private final PeerLiveness presence;
+  private final PeerLiveness liveness;
   private final AutopilotSteps steps;
-  private CompletableFuture<Void> busy = CompletableFuture.completedFuture(null);
-  private final Map<String, Failed> failed = new ConcurrentHashMap<>();
+  private CompletableFuture<Void> running = CompletableFuture.completedFuture(null);
+  private final Map<String, FailedStep> failed = new ConcurrentHashMap<>();
   private volatile Optional<Plan> plan = Optional.empty();
 
   public AutopilotRunner(
@@ -57,14 +57,14 @@ public final class AutopilotRunner {
       AutopilotSettings settings,
       Consensus consensus,
       Membership membership,
-      PeerLiveness presence,
-      RaftClusterAdmin changes) {
+      PeerLiveness liveness,
+      RaftClusterAdmin admin) {
     this.nodeId = nodeId;
     this.autopilot = new Autopilot(settings);
     this.consensus = consensus;
     this.membership = membership;
-    this.presence = presence;
-    this.steps = changes.steps();
+    this.liveness = liveness;
+    this.steps = admin.steps();
   }
 
   /** What was found last; empty while this node does not lead. */
@@ -72,7 +72,7 @@ public final class AutopilotRunner {
     return plan;
   }
 
-  public void look(RaftView view) {
+  public void tick(RaftView view) {
     if (!view.leaderReady()) {
       if (plan.isPresent()) {
         autopilot.reset();
@@ -81,45 +81,46 @@ public final class AutopilotRunner {
       }
       return;
     }
-    steps.look();
+    steps.forgetDeparted();
     long now = System.nanoTime();
     failed.values().removeIf(attempt -> now - attempt.untilNanos >= 0);
-    Plan found = autopilot.look(now, facts(view).values().stream().toList());
+    Plan found = autopilot.plan(now, facts(view).values().stream().toList());
     plan = Optional.of(found);
-    if (found.next().isPresent() && busy.isDone() && !waits(found.next().get())) {
-      take(found.next().get(), view);
+    if (found.next().isPresent() && running.isDone() && !isBackingOff(found.next().get())) {
+      execute(found.next().get(), view);
     }
   }
 
-  private boolean waits(Step step) {
+  private boolean isBackingOff(Step step) {
     return failed.containsKey(step.nodeId());
   }
 
-  private void take(Step step, RaftView view) {
+  private void execute(Step step, RaftView view) {
     LOG.debug("{}: autopilot: {}", nodeId, step.about());
-    busy =
+    running =
         steps
-            .take(step, view.peers())
+            .execute(step, view.peers())
             .handle(
                 (done, failure) -> {
-                  told(step, failure);
+                  onStepDone(step, failure);
                   return null;
                 });
   }
 
-  /** A node with which it went wrong waits; the others need not wait for it. */
-  private void told(Step step, @Nullable Throwable failure) {
+  /** A failure delays further steps for that node only. */
+  private void onStepDone(Step step, @Nullable Throwable failure) {
     if (failure == null) {
       return;
     }
-    Throwable cause =
-        failure instanceof CompletionException && failure.getCause() != null
-            ? failure.getCause()
-            : failure;
-    String text = step.about() + " failed: " + cause.getMessage();
+
+    String text = step.about() + " failed: " + Futures.cause(failure).getMessage();
     LOG.warn(
-        "{}: {} autopilot: {}; trying again in {}", nodeId, LogCode.CHANGE_FAILED, text, AGAIN);
-    failed.put(step.nodeId(), new Failed(text, System.nanoTime() + AGAIN.toNanos()));
+        "{}: {} autopilot: {}; trying again in {}",
+        nodeId,
+        LogCode.CHANGE_FAILED,
+        text,
+        RETRY_AFTER);
+    failed.put(step.nodeId(), new FailedStep(text, System.nanoTime() + RETRY_AFTER.toNanos()));
   }
 
   private Map<String, ServerFacts> facts(RaftView view) {
@@ -156,8 +157,8 @@ public final class AutopilotRunner {
         peer.nodeId(),
         peer.incarnation(),
         peer.voter() ? Standing.VOTER : Standing.LISTENER,
-        presence.isSeen(peer),
-        presence.sinceAnswer(peer),
+        liveness.isSeen(peer),
+        liveness.sinceAnswer(peer),
         info.map(seen -> AnnouncedRole.of(seen.roles())).orElse(AnnouncedRole.VOTER),
         lag(view, peer),
         info.isPresent() && !peer.voter() ? refusal(info.get(), view) : failure(peer.nodeId()));
@@ -169,15 +170,15 @@ public final class AutopilotRunner {
 
   /** What went wrong with a node that waits. */
   private Optional<String> failure(String id) {
-    return Optional.ofNullable(failed.get(id)).map(Failed::text);
+    return Optional.ofNullable(failed.get(id)).map(FailedStep::text);
   }
 
-  /** What a node had that answers no more says nothing of what it has. */
+  /** Unknown for a peer that has stopped answering, as its last index may be stale. */
   private OptionalLong lag(RaftView view, Peer peer) {
     if (peer.nodeId().equals(nodeId)) {
       return OptionalLong.of(0);
     }
-    if (!presence.answers(peer)) {
+    if (!liveness.answers(peer)) {
       return OptionalLong.empty();
     }
     OptionalLong committed = consensus.committedOn(peer);

@@ -18,17 +18,17 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
-/** Takes the steps that autopilot finds due. On the leader. */
+/** Executes autopilot's steps on the leader, after checking that they still apply. */
 final class AutopilotSteps {
   private final Consensus consensus;
-  private final PeerLiveness presence;
+  private final PeerLiveness liveness;
   private final ConfigurationChanges changes;
   private final Tables tables;
 
   AutopilotSteps(
-      Consensus consensus, PeerLiveness presence, ConfigurationChanges changes, Tables tables) {
+      Consensus consensus, PeerLiveness liveness, ConfigurationChanges changes, Tables tables) {
     this.consensus = consensus;
-    this.presence = presence;
+    this.liveness = liveness;
     this.changes = changes;
     this.tables = tables;
   }
@@ -39,42 +39,42 @@ final class AutopilotSteps {
    * @param planned the configuration in which it is due: in another one, there may be as many
    *     voters as there may be at most, or as there must be at least
    */
-  CompletableFuture<Void> take(Step step, Collection<Peer> planned) {
-    return changes.inTurn(
+  CompletableFuture<Void> execute(Step step, Collection<Peer> planned) {
+    return changes.enqueue(
         () ->
             Set.copyOf(planned).equals(Set.copyOf(consensus.view().peers()))
-                ? takeNow(step)
+                ? dispatch(step)
                 : CompletableFuture.completedFuture(null));
   }
 
-  private CompletableFuture<Void> takeNow(Step step) {
+  private CompletableFuture<Void> dispatch(Step step) {
     return switch (step) {
-      case Step.AddListener add -> enter(add.nodeId(), false);
+      case Step.AddListener add -> addOrPromote(add.nodeId(), false);
       case Step.Promote promote -> promote(promote.nodeId());
       case Step.Remove remove -> removeGone(remove.nodeId());
     };
   }
 
-  /** It may have come back while others had their turn. */
+  /** The node may have come back while the step was queued. */
   private CompletableFuture<Void> removeGone(String gone) {
     boolean back =
         consensus
             .view()
             .peer(gone)
-            .filter(peer -> presence.isSeen(peer) || presence.answers(peer))
+            .filter(peer -> liveness.isSeen(peer) || liveness.answers(peer))
             .isPresent();
-    return back ? CompletableFuture.completedFuture(null) : changes.leaveNow(gone);
+    return back ? CompletableFuture.completedFuture(null) : changes.removePeer(gone);
   }
 
-  /** It may have halted, or gone, while others had their turn. */
+  /** The node may have halted or gone while the step was queued. */
   private CompletableFuture<Void> promote(String listener) {
-    boolean there = consensus.view().peer(listener).filter(presence::isThere).isPresent();
-    return there ? enter(listener, true) : CompletableFuture.completedFuture(null);
+    boolean there = consensus.view().peer(listener).filter(liveness::isAlive).isPresent();
+    return there ? addOrPromote(listener, true) : CompletableFuture.completedFuture(null);
   }
 
-  private CompletableFuture<Void> enter(String entering, boolean voter) {
+  private CompletableFuture<Void> addOrPromote(String entering, boolean voter) {
     RaftView view = consensus.view();
-    Optional<NodeInfo> info = changes.seen(view, entering);
+    Optional<NodeInfo> info = changes.findMember(view, entering);
     if (!view.leaderReady() || info.isEmpty()) {
       return CompletableFuture.completedFuture(null);
     }
@@ -87,12 +87,12 @@ final class AutopilotSteps {
             .filter(peer -> peer.incarnation().equals(info.get().incarnation()))
             .filter(peer -> peer.voter() || !voter)
             .isPresent();
-    return there ? CompletableFuture.completedFuture(null) : changes.put(info.get(), voter);
+    return there ? CompletableFuture.completedFuture(null) : changes.addPeer(info.get(), voter);
   }
 
-  /** Those that left and were out of sight since may come back. */
-  void look() {
-    changes.look();
+  /** See {@link ConfigurationChanges#forgetDeparted}. */
+  void forgetDeparted() {
+    changes.forgetDeparted();
   }
 
   /** Why autopilot must not bring a node in, or let it vote, that is seen. */

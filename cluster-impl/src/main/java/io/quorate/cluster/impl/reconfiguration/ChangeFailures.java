@@ -9,10 +9,10 @@ import io.quorate.cluster.ClusterException.Code;
 import io.quorate.cluster.MembershipChangeException;
 import io.quorate.cluster.impl.consensus.Peer;
 import io.quorate.cluster.impl.rpc.RemoteRefusal;
+import io.quorate.cluster.impl.threads.Futures;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 
-/** How changes fail. */
+/** Creates and unwraps the exceptions of configuration changes. */
 final class ChangeFailures {
   private ChangeFailures() {}
 
@@ -20,15 +20,9 @@ final class ChangeFailures {
     return CompletableFuture.failedFuture(new MembershipChangeException(code, message));
   }
 
-  static Throwable cause(Throwable failure) {
-    return failure instanceof CompletionException && failure.getCause() != null
-        ? failure.getCause()
-        : failure;
-  }
-
   /** What a call to the leader has failed with, in the words of this node. */
   static ClusterException translated(Peer leader, Throwable failure) {
-    Throwable cause = cause(failure);
+    Throwable cause = Futures.cause(failure);
     if (cause instanceof RemoteRefusal refusal) {
       return new MembershipChangeException(
           refusal.code(), String.valueOf(refusal.getMessage()), refusal);

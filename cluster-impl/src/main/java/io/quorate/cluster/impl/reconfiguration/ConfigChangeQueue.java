@@ -9,17 +9,17 @@ import io.quorate.cluster.MembershipChangeException;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
-/** One change of the configuration at a time, in the order of asking. Safe for any thread. */
+/** Runs configuration changes one at a time, in order. Safe for use from any thread. */
 final class ConfigChangeQueue {
-  /** More would wait longer than those who ask. */
+  /** With a longer queue, callers would time out first. */
   private static final int MAX_WAITING = 16;
 
   private CompletableFuture<?> last = CompletableFuture.completedFuture(null);
   private int waiting;
 
   /** Makes the change when all that were asked for before have ended, well or not. */
-  CompletableFuture<Void> take(Supplier<CompletableFuture<Void>> change) {
-    CompletableFuture<Void> made = new CompletableFuture<>();
+  CompletableFuture<Void> submit(Supplier<CompletableFuture<Void>> change) {
+    CompletableFuture<Void> result = new CompletableFuture<>();
     CompletableFuture<?> before;
     synchronized (this) {
       if (waiting >= MAX_WAITING) {
@@ -30,13 +30,13 @@ final class ConfigChangeQueue {
       }
       waiting++;
       before = last;
-      last = made;
+      last = result;
     }
-    before.whenComplete((done, failure) -> make(change, made));
-    return made;
+    before.whenComplete((done, failure) -> run(change, result));
+    return result;
   }
 
-  private void make(Supplier<CompletableFuture<Void>> change, CompletableFuture<Void> made) {
+  private void run(Supplier<CompletableFuture<Void>> change, CompletableFuture<Void> result) {
     CompletableFuture<Void> begun;
     try {
       begun = change.get();
@@ -49,9 +49,9 @@ final class ConfigChangeQueue {
             waiting--;
           }
           if (failure == null) {
-            made.complete(null);
+            result.complete(null);
           } else {
-            made.completeExceptionally(failure);
+            result.completeExceptionally(failure);
           }
         });
   }

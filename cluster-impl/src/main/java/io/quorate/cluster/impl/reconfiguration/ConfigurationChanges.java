@@ -20,6 +20,7 @@ import io.quorate.cluster.impl.rpc.Links;
 import io.quorate.cluster.impl.state.MemberRecord;
 import io.quorate.cluster.impl.state.SystemCommand;
 import io.quorate.cluster.impl.state.Tables;
+import io.quorate.cluster.impl.threads.Futures;
 import io.quorate.cluster.impl.writes.Batcher;
 import java.time.Duration;
 import java.util.Optional;
@@ -28,48 +29,48 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 
-/** Brings nodes into the configuration and takes them out of it. On the leader. */
+/** Adds nodes to the Raft configuration and removes them. Runs on the leader. */
 final class ConfigurationChanges {
   private static final Duration TIMEOUT = Duration.ofSeconds(15);
-  private static final Duration REOPENING = Duration.ofSeconds(5);
-  private static final Duration COMING_INTO_VIEW = Duration.ofSeconds(5);
+  private static final Duration REOPEN_TIMEOUT = Duration.ofSeconds(5);
+  private static final Duration VIEW_TIMEOUT = Duration.ofSeconds(5);
 
   private final String nodeId;
   private final Consensus consensus;
   private final Membership membership;
-  private final PeerLiveness presence;
+  private final PeerLiveness liveness;
   private final AddressBook addresses;
   private final Tables tables;
   private final Batcher batcher;
   private final Links links;
-  private final RetryDelay pause;
-  private final LeadershipTransfer handOver;
-  private final LogCompatibilityCheck proof;
-  private final ConfigChangeQueue turns = new ConfigChangeQueue();
+  private final RetryDelay retryDelay;
+  private final LeadershipTransfer transfer;
+  private final LogCompatibilityCheck logCompatibility;
+  private final ConfigChangeQueue queue = new ConfigChangeQueue();
   private final Set<Peer> left = ConcurrentHashMap.newKeySet();
 
   ConfigurationChanges(
       String nodeId,
       Consensus consensus,
       Membership membership,
-      PeerLiveness presence,
+      PeerLiveness liveness,
       AddressBook addresses,
       Tables tables,
       Batcher batcher,
       Links links,
-      RetryDelay pause,
-      LeadershipTransfer handOver) {
+      RetryDelay retryDelay,
+      LeadershipTransfer transfer) {
     this.nodeId = nodeId;
     this.consensus = consensus;
     this.membership = membership;
-    this.presence = presence;
+    this.liveness = liveness;
     this.addresses = addresses;
     this.tables = tables;
     this.batcher = batcher;
     this.links = links;
-    this.pause = pause;
-    this.handOver = handOver;
-    this.proof = new LogCompatibilityCheck(consensus, tables, links, pause);
+    this.retryDelay = retryDelay;
+    this.transfer = transfer;
+    this.logCompatibility = new LogCompatibilityCheck(consensus, tables, links, retryDelay);
   }
 
   /** As {@link RaftClusterAdmin#join}. */
@@ -80,26 +81,28 @@ final class ConfigurationChanges {
     } catch (IllegalArgumentException e) {
       return refused(Code.BAD_PAYLOAD, "raftAddr \"" + raftAddress + "\": " + e.getMessage());
     }
-    return pause
-        .until(() -> isKnown(joining), COMING_INTO_VIEW)
-        .thenCompose(waited -> inTurn(() -> joinNow(joining, address)));
+    return retryDelay
+        .until(() -> isKnown(joining), VIEW_TIMEOUT)
+        .thenCompose(waited -> enqueue(() -> joinPeer(joining, address)));
   }
 
   /** Whoever asks may have seen a new member before this node does. */
   private boolean isKnown(String joining) {
     RaftView view = consensus.view();
-    return !view.leaderReady() || view.peer(joining).isPresent() || seen(view, joining).isPresent();
+    return !view.leaderReady()
+        || view.peer(joining).isPresent()
+        || findMember(view, joining).isPresent();
   }
 
-  private CompletableFuture<Void> joinNow(String joining, String address) {
+  private CompletableFuture<Void> joinPeer(String joining, String address) {
     RaftView view = consensus.view();
     if (!view.leaderReady()) {
       return refused(Code.NOT_LEADER, "not leader");
     }
-    Optional<NodeInfo> info = seen(view, joining);
+    Optional<NodeInfo> info = findMember(view, joining);
     Optional<Peer> configured = view.peer(joining);
     if (configured.isPresent() && info.isEmpty()) {
-      return moveUnseen(configured.get(), address);
+      return updateAddress(configured.get(), address);
     }
     if (info.isEmpty()) {
       return refused(
@@ -123,74 +126,75 @@ final class ConfigurationChanges {
       return CompletableFuture.failedFuture(refusal.get());
     }
     return same && (configured.get().voter() || !votes)
-        ? note(info.get())
-        : put(info.get(), votes, System.nanoTime() + REOPENING.toNanos());
+        ? recordMember(info.get())
+        : addPeer(info.get(), votes, System.nanoTime() + REOPEN_TIMEOUT.toNanos());
   }
 
-  /** Who has just left opens its log anew, and can be reached when it has. */
-  private CompletableFuture<Void> put(NodeInfo info, boolean voter, long deadlineNanos) {
+  /** Retries for a node that has just left: it is unreachable until it has reopened its log. */
+  private CompletableFuture<Void> addPeer(NodeInfo info, boolean voter, long deadlineNanos) {
     boolean reopens = hasLeft(info);
-    return put(info, voter)
+    return addPeer(info, voter)
         .handle(
             (done, failure) ->
                 failure == null
                     ? CompletableFuture.<Void>completedFuture(null)
                     : reopens
                             && deadlineNanos - System.nanoTime() > 0
-                            && ChangeFailures.cause(failure)
-                                instanceof MembershipChangeException refusal
+                            && Futures.cause(failure) instanceof MembershipChangeException refusal
                             && refusal.code() == Code.UNREACHABLE
-                        ? pause.then(() -> put(info, voter, deadlineNanos))
+                        ? retryDelay.then(() -> addPeer(info, voter, deadlineNanos))
                         : CompletableFuture.<Void>failedFuture(failure))
         .thenCompose(put -> put);
   }
 
-  /** Who is meant by an id: the configured storage if it is seen, or else who holds the id. */
-  Optional<NodeInfo> seen(RaftView view, String id) {
+  /** The configured incarnation if it is in the view, or else the member with that id. */
+  Optional<NodeInfo> findMember(RaftView view, String id) {
     return view.peer(id)
         .flatMap(peer -> membership.member(id, peer.incarnation()))
         .or(() -> membership.member(id));
   }
 
   /** A configured node that is not seen is looked for where the operator says that it is now. */
-  private CompletableFuture<Void> moveUnseen(Peer peer, String address) {
+  private CompletableFuture<Void> updateAddress(Peer peer, String address) {
     if (addresses.address(peer).equals(address)) {
       return CompletableFuture.completedFuture(null);
     }
-    addresses.given(peer.nodeId(), peer.incarnation(), address);
+    addresses.setAddress(peer.nodeId(), peer.incarnation(), address);
     String management =
         tables.members().member(peer.nodeId()).map(MemberRecord::managementAddress).orElse("");
-    return note(new MemberRecord(peer.nodeId(), peer.incarnation(), address, management));
+    return recordMember(new MemberRecord(peer.nodeId(), peer.incarnation(), address, management));
   }
 
-  private CompletableFuture<Void> note(NodeInfo info) {
-    return note(
+  private CompletableFuture<Void> recordMember(NodeInfo info) {
+    return recordMember(
         new MemberRecord(
             info.nodeId(), info.incarnation(), info.raftAddress(), info.managementAddress()));
   }
 
-  private CompletableFuture<Void> note(MemberRecord record) {
+  private CompletableFuture<Void> recordMember(MemberRecord record) {
     return tables.members().member(record.nodeId()).equals(Optional.of(record))
         ? CompletableFuture.completedFuture(null)
-        : batcher.system(new SystemCommand.PutMember(record)).thenApply(noted -> null);
+        : batcher.submitSystem(new SystemCommand.PutMember(record)).thenApply(recorded -> null);
   }
 
-  /** Brings a node in, or lets it vote, and notes where it is. Its turn has come. */
-  CompletableFuture<Void> put(NodeInfo info, boolean voter) {
+  /** Adds or promotes a node and records its addresses. Call from a queued change. */
+  CompletableFuture<Void> addPeer(NodeInfo info, boolean voter) {
     Peer peer = new Peer(info.nodeId(), info.incarnation(), voter);
-    return (voter ? proof.of(info, TIMEOUT) : CompletableFuture.<Void>completedFuture(null))
-        .thenCompose(proved -> consensus.add(peer, TIMEOUT))
-        .thenCompose(added -> note(info))
+    return (voter
+            ? logCompatibility.verify(info, TIMEOUT)
+            : CompletableFuture.<Void>completedFuture(null))
+        .thenCompose(compatible -> consensus.add(peer, TIMEOUT))
+        .thenCompose(added -> recordMember(info))
         .thenApply(
-            noted -> {
+            recorded -> {
               left.removeIf(gone -> gone.nodeId().equals(peer.nodeId()));
               return null;
             });
   }
 
   /** Makes a change when those before it have ended. */
-  CompletableFuture<Void> inTurn(Supplier<CompletableFuture<Void>> change) {
-    return turns.take(change);
+  CompletableFuture<Void> enqueue(Supplier<CompletableFuture<Void>> change) {
+    return queue.submit(change);
   }
 
   /** It was told to leave, and neither joined nor restarted since. */
@@ -202,29 +206,29 @@ final class ConfigurationChanges {
                     && gone.incarnation().equals(info.incarnation()));
   }
 
-  /** Those that left and were out of sight since may come back. */
-  void look() {
+  /** Forgets removed nodes that have left the view, so that they may join after a restart. */
+  void forgetDeparted() {
     left.removeIf(gone -> membership.member(gone.nodeId()).isEmpty());
   }
 
   /** As {@link RaftClusterAdmin#leave}. */
   CompletableFuture<Void> leave(String leaving) {
-    return leaving.equals(nodeId) ? leaveNow(leaving) : inTurn(() -> leaveNow(leaving));
+    return leaving.equals(nodeId) ? removePeer(leaving) : enqueue(() -> removePeer(leaving));
   }
 
-  /** Takes a node out. Its turn has come. */
-  CompletableFuture<Void> leaveNow(String leaving) {
+  /** Removes a node. Call from a queued change, unless the leader removes itself. */
+  CompletableFuture<Void> removePeer(String leaving) {
     RaftView view = consensus.view();
     if (!view.leaderReady()) {
       return refused(Code.NOT_LEADER, "not leader");
     }
     Optional<MembershipChangeException> refusal =
-        LeaveCheck.refusal(leaving, view, presence::isSeen, presence::answers);
+        LeaveCheck.refusal(leaving, view, liveness::isSeen, liveness::answers);
     if (refusal.isPresent()) {
       return CompletableFuture.failedFuture(refusal.get());
     }
     if (leaving.equals(nodeId)) {
-      return handOver.andLeave();
+      return transfer.transferThenRemove();
     }
     Peer peer = view.peer(leaving).orElseThrow();
     left.add(peer);
@@ -236,7 +240,7 @@ final class ConfigurationChanges {
                 left.remove(peer);
               }
             })
-        .thenCompose(done -> batcher.system(new SystemCommand.RemoveMember(leaving)))
+        .thenCompose(done -> batcher.submitSystem(new SystemCommand.RemoveMember(leaving)))
         .thenApply(
             done -> {
               // Best effort: it may be gone already.

@@ -13,29 +13,34 @@ import io.quorate.cluster.impl.consensus.RaftView;
 import io.quorate.cluster.impl.rpc.CallKind;
 import io.quorate.cluster.impl.rpc.Links;
 import io.quorate.cluster.impl.rpc.RemoteRefusal;
+import io.quorate.cluster.impl.threads.Futures;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
-/** Gives the leadership to another voter. On the leader. */
+/** Transfers leadership to another voter. Runs on the leader. */
 final class LeadershipTransfer {
   private static final Duration TRANSFER_TIMEOUT = Duration.ofSeconds(3);
 
   private final String nodeId;
   private final Consensus consensus;
-  private final PeerLiveness presence;
+  private final PeerLiveness liveness;
   private final Links links;
-  private final RetryDelay pause;
+  private final RetryDelay retryDelay;
 
   LeadershipTransfer(
-      String nodeId, Consensus consensus, PeerLiveness presence, Links links, RetryDelay pause) {
+      String nodeId,
+      Consensus consensus,
+      PeerLiveness liveness,
+      Links links,
+      RetryDelay retryDelay) {
     this.nodeId = nodeId;
     this.consensus = consensus;
-    this.presence = presence;
+    this.liveness = liveness;
     this.links = links;
-    this.pause = pause;
+    this.retryDelay = retryDelay;
   }
 
   /** To whoever has most of the log. */
@@ -45,17 +50,17 @@ final class LeadershipTransfer {
       return refused(Code.NOT_LEADER, "not leader");
     }
     return consensus
-        .mostUpToDate(presence::isThere)
+        .mostUpToDate(liveness::isAlive)
         .map(this::to)
         .orElseGet(
             () -> refused(Code.NO_QUORUM, "no other voter is seen and answers that could lead"));
   }
 
   /** To a voter that has applied an entry, as others would answer no write for a while. */
-  CompletableFuture<String> toWhoHasApplied(long index) {
+  CompletableFuture<String> toVoterThatApplied(long index) {
     CompletableFuture<Optional<String>> found = CompletableFuture.completedFuture(Optional.empty());
     for (Peer peer : consensus.view().peers()) {
-      if (peer.voter() && !peer.nodeId().equals(nodeId) && presence.isThere(peer)) {
+      if (peer.voter() && !peer.nodeId().equals(nodeId) && liveness.isAlive(peer)) {
         found =
             found.thenCompose(
                 earlier ->
@@ -95,7 +100,7 @@ final class LeadershipTransfer {
     if (view.peer(target).filter(Peer::voter).isEmpty()) {
       return refused(Code.UNKNOWN_MEMBER, target + " is not a voter of " + ids(view));
     }
-    return consensus.transfer(target, TRANSFER_TIMEOUT).thenApply(done -> target);
+    return consensus.transferLeadership(target, TRANSFER_TIMEOUT).thenApply(done -> target);
   }
 
   private static String ids(RaftView view) {
@@ -103,16 +108,16 @@ final class LeadershipTransfer {
   }
 
   /** The leader leaves: the next leader removes it. */
-  CompletableFuture<Void> andLeave() {
-    Optional<String> target = consensus.mostUpToDate(presence::isThere);
+  CompletableFuture<Void> transferThenRemove() {
+    Optional<String> target = consensus.mostUpToDate(liveness::isAlive);
     if (target.isEmpty()) {
       return refused(Code.NO_QUORUM, "no other voter could take over");
     }
     Peer successor = consensus.view().peer(target.get()).orElseThrow();
     return consensus
-        .transfer(target.get(), TRANSFER_TIMEOUT)
+        .transferLeadership(target.get(), TRANSFER_TIMEOUT)
         .thenCompose(
-            done -> askSuccessor(successor, System.nanoTime() + TRANSFER_TIMEOUT.toNanos()))
+            done -> requestRemoval(successor, System.nanoTime() + TRANSFER_TIMEOUT.toNanos()))
         .handle(
             (done, failure) -> {
               if (failure == null) {
@@ -123,10 +128,10 @@ final class LeadershipTransfer {
   }
 
   /**
-   * It answers that it does not lead until it has applied what was committed before its term, and
-   * that too few are there until the others have answered it.
+   * Retries, because the successor refuses until it has applied the entries of earlier terms and a
+   * quorum has answered it.
    */
-  private CompletableFuture<byte[]> askSuccessor(Peer successor, long deadlineNanos) {
+  private CompletableFuture<byte[]> requestRemoval(Peer successor, long deadlineNanos) {
     return links
         .call(successor, CallKind.LEAVE, nodeId.getBytes(StandardCharsets.UTF_8))
         .handle(
@@ -134,13 +139,13 @@ final class LeadershipTransfer {
                 failure == null
                     ? CompletableFuture.completedFuture(done)
                     : isTooEarly(failure) && System.nanoTime() - deadlineNanos < 0
-                        ? pause.then(() -> askSuccessor(successor, deadlineNanos))
+                        ? retryDelay.then(() -> requestRemoval(successor, deadlineNanos))
                         : CompletableFuture.<byte[]>failedFuture(failure))
         .thenCompose(asked -> asked);
   }
 
   private static boolean isTooEarly(Throwable failure) {
-    return ChangeFailures.cause(failure) instanceof RemoteRefusal refusal
+    return Futures.cause(failure) instanceof RemoteRefusal refusal
         && (refusal.code() == Code.NOT_LEADER || refusal.code() == Code.NO_QUORUM);
   }
 }

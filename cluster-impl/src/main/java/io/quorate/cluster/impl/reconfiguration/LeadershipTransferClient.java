@@ -6,6 +6,7 @@ package io.quorate.cluster.impl.reconfiguration;
 
 import io.quorate.cluster.ClusterException;
 import io.quorate.cluster.ClusterException.Code;
+import io.quorate.cluster.impl.threads.Futures;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
@@ -14,18 +15,18 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
- * Asks the leader, from any node, to let another one lead. What passes is waited for: an election,
- * a call that is lost with its connection as certificates are replaced, or that the engine (3.3.0)
- * ends an attempt when the time of the one before is up.
+ * Requests a leadership transfer from any node. Retries transient failures: an election, a
+ * connection closed by certificate rotation, or Ratis 3.3.0 aborting a transfer when the previous
+ * one's timeout expires.
  */
 final class LeadershipTransferClient {
-  private static final Duration PATIENCE = Duration.ofSeconds(3);
-  private static final Set<Code> PASSING =
+  private static final Duration RETRY_TIMEOUT = Duration.ofSeconds(3);
+  private static final Set<Code> TRANSIENT =
       Set.of(Code.NO_LEADER, Code.NOT_LEADER, Code.UNREACHABLE, Code.TIMEOUT);
 
   private final Supplier<Optional<String>> leader;
   private final Function<String, CompletableFuture<String>> ask;
-  private final RetryDelay pause;
+  private final RetryDelay retryDelay;
 
   /**
    * Transfers by asking.
@@ -37,15 +38,15 @@ final class LeadershipTransferClient {
   LeadershipTransferClient(
       Supplier<Optional<String>> leader,
       Function<String, CompletableFuture<String>> ask,
-      RetryDelay pause) {
+      RetryDelay retryDelay) {
     this.leader = leader;
     this.ask = ask;
-    this.pause = pause;
+    this.retryDelay = retryDelay;
   }
 
   /** Answers who leads then. */
   CompletableFuture<String> to(String target) {
-    return to(target, System.nanoTime() + PATIENCE.toNanos());
+    return to(target, System.nanoTime() + RETRY_TIMEOUT.toNanos());
   }
 
   private CompletableFuture<String> to(String target, long deadlineNanos) {
@@ -55,11 +56,11 @@ final class LeadershipTransferClient {
             (answer, failure) ->
                 failure == null
                     ? CompletableFuture.completedFuture(answer)
-                    : followUp(target, asked, deadlineNanos, ChangeFailures.cause(failure)))
+                    : followUp(target, asked, deadlineNanos, Futures.cause(failure)))
         .thenCompose(answer -> answer);
   }
 
-  /** It may have come about, though nobody has said so. */
+  /** The transfer may have succeeded although the call failed. */
   private CompletableFuture<String> followUp(
       String target, Optional<String> asked, long deadlineNanos, Throwable failure) {
     Optional<String> now = leader.get();
@@ -70,9 +71,9 @@ final class LeadershipTransferClient {
       return CompletableFuture.completedFuture(now.get());
     }
     return failure instanceof ClusterException known
-            && PASSING.contains(known.code())
+            && TRANSIENT.contains(known.code())
             && deadlineNanos - System.nanoTime() > 0
-        ? pause.then(() -> to(target, deadlineNanos))
+        ? retryDelay.then(() -> to(target, deadlineNanos))
         : CompletableFuture.failedFuture(failure);
   }
 }

@@ -18,25 +18,24 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Lets a node whose payloads are not those of the log listen first, and vote when it has applied
- * the log: only the node can tell whether it reads it, and it halts if not. A quorum must not count
- * on it before.
+ * Makes a node whose payload types differ from the log's apply the log as a listener before it
+ * votes. The node halts if it cannot read an entry, so no quorum may depend on it until then.
  */
 final class LogCompatibilityCheck {
   private final Consensus consensus;
   private final Tables tables;
   private final Links links;
-  private final RetryDelay pause;
+  private final RetryDelay retryDelay;
 
-  LogCompatibilityCheck(Consensus consensus, Tables tables, Links links, RetryDelay pause) {
+  LogCompatibilityCheck(Consensus consensus, Tables tables, Links links, RetryDelay retryDelay) {
     this.consensus = consensus;
     this.tables = tables;
     this.links = links;
-    this.pause = pause;
+    this.retryDelay = retryDelay;
   }
 
   /** Completes when a node that is seen may vote. */
-  CompletableFuture<Void> of(NodeInfo info, Duration timeout) {
+  CompletableFuture<Void> verify(NodeInfo info, Duration timeout) {
     boolean same =
         tables.shapes().shapes().entrySet().stream()
             .allMatch(
@@ -53,13 +52,13 @@ final class LogCompatibilityCheck {
             : consensus.add(listener, timeout))
         .thenCompose(
             added ->
-                applied(
+                awaitApplied(
                     listener,
                     consensus.view().commitIndex(),
                     System.nanoTime() + timeout.toNanos()));
   }
 
-  private CompletableFuture<Void> applied(Peer peer, long index, long deadlineNanos) {
+  private CompletableFuture<Void> awaitApplied(Peer peer, long index, long deadlineNanos) {
     return links
         .call(peer, CallKind.APPLIED, new byte[0])
         .handle((answer, failure) -> failure == null && ByteBuffer.wrap(answer).getLong() >= index)
@@ -69,7 +68,7 @@ final class LogCompatibilityCheck {
                 return CompletableFuture.<Void>completedFuture(null);
               }
               return deadlineNanos - System.nanoTime() > 0
-                  ? pause.then(() -> applied(peer, index, deadlineNanos))
+                  ? retryDelay.then(() -> awaitApplied(peer, index, deadlineNanos))
                   : ChangeFailures.<Void>refused(
                       Code.VERSION_MISMATCH,
                       peer.nodeId()

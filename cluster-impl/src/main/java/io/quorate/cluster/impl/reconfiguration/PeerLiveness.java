@@ -11,12 +11,11 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * Whether configured nodes are there, as the leader knows it. Membership alone does not tell: a
- * node that has halted stays in the view, and confirms nothing any more. Safe for use from any
- * thread.
+ * The leader's view of which peers are alive. Membership alone is not enough: a halted node stays
+ * in the view but acknowledges no entries. Safe for use from any thread.
  */
 public final class PeerLiveness {
-  /** A pause for garbage on a busy machine is no silence. */
+  /** Long enough to tolerate a garbage collection pause on a busy machine. */
   private static final Duration SHORTEST_SILENCE = Duration.ofSeconds(3);
 
   private final String nodeId;
@@ -25,7 +24,7 @@ public final class PeerLiveness {
   private final Membership membership;
 
   /**
-   * Asks these two.
+   * Combines Raft's and membership's views.
    *
    * @param electionTimeoutMax a peer is silent after twice this time without an answer
    */
@@ -43,7 +42,7 @@ public final class PeerLiveness {
   }
 
   /** Membership sees it, and Raft hears of it: its vote and its confirmations can be counted on. */
-  public boolean isThere(Peer peer) {
+  public boolean isAlive(Peer peer) {
     return isSeen(peer) && answers(peer);
   }
 
@@ -61,7 +60,7 @@ public final class PeerLiveness {
   Optional<Duration> sinceAnswer(Peer peer) {
     return isSelf(peer)
         ? Optional.of(Duration.ZERO)
-        : consensus.sinceAnswer(peer).filter(since -> since.compareTo(silence) <= 0);
+        : consensus.sinceLastReply(peer).filter(since -> since.compareTo(silence) <= 0);
   }
 
   private boolean isSelf(Peer peer) {

@@ -23,8 +23,8 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.function.Supplier;
 
 /**
- * Changes of the configuration: checked and made on the leader, sent there from elsewhere, one at a
- * time.
+ * Implements {@link ClusterAdmin}: makes a change locally on the leader, and forwards it to the
+ * leader from any other node.
  */
 public final class RaftClusterAdmin implements ClusterAdmin {
   private static final byte[] DONE = new byte[0];
@@ -33,20 +33,20 @@ public final class RaftClusterAdmin implements ClusterAdmin {
   private final Consensus consensus;
   private final Links links;
   private final Supplier<Boolean> closed;
-  private final RetryDelay pause;
-  private final LeadershipTransfer handOver;
-  private final LeadershipTransferClient transfer;
+  private final RetryDelay retryDelay;
+  private final LeadershipTransfer transfer;
+  private final LeadershipTransferClient transferClient;
   private final ConfigurationChanges configuration;
   private final AutopilotSteps steps;
 
   private final Supplier<CompletableFuture<Long>> snapshot;
 
-  /** Changes of what these say. */
+  /** Creates the admin API of one node. */
   public RaftClusterAdmin(
       String nodeId,
       Consensus consensus,
       Membership membership,
-      PeerLiveness presence,
+      PeerLiveness liveness,
       AddressBook addresses,
       Tables tables,
       Batcher batcher,
@@ -59,24 +59,24 @@ public final class RaftClusterAdmin implements ClusterAdmin {
     this.links = links;
     this.snapshot = snapshot;
     this.closed = closed;
-    this.pause = new RetryDelay(timer);
-    this.handOver = new LeadershipTransfer(nodeId, consensus, presence, links, pause);
+    this.retryDelay = new RetryDelay(timer);
+    this.transfer = new LeadershipTransfer(nodeId, consensus, liveness, links, retryDelay);
     this.configuration =
         new ConfigurationChanges(
             nodeId,
             consensus,
             membership,
-            presence,
+            liveness,
             addresses,
             tables,
             batcher,
             links,
-            pause,
-            handOver);
-    this.transfer =
+            retryDelay,
+            transfer);
+    this.transferClient =
         new LeadershipTransferClient(
-            () -> consensus.view().leader().map(Peer::nodeId), this::askForTransfer, pause);
-    this.steps = new AutopilotSteps(consensus, presence, configuration, tables);
+            () -> consensus.view().leader().map(Peer::nodeId), this::requestTransfer, retryDelay);
+    this.steps = new AutopilotSteps(consensus, liveness, configuration, tables);
   }
 
   private static String text(byte[] body) {
@@ -85,33 +85,35 @@ public final class RaftClusterAdmin implements ClusterAdmin {
 
   @Override
   public CompletionStage<Void> join(String joining, String raftAddress) {
-    return onLeader(
-            CallKind.JOIN, joining + "\n" + raftAddress, () -> done(joinHere(joining, raftAddress)))
+    return callLeaderIfOpen(
+            CallKind.JOIN,
+            joining + "\n" + raftAddress,
+            () -> done(joinOnLeader(joining, raftAddress)))
         .thenApply(answer -> null);
   }
 
   @Override
   public CompletionStage<Void> leave(String leaving) {
-    return onLeader(CallKind.LEAVE, leaving, () -> done(leaveHere(leaving)))
+    return callLeaderIfOpen(CallKind.LEAVE, leaving, () -> done(leaveOnLeader(leaving)))
         .thenApply(answer -> null);
   }
 
   @Override
   public CompletionStage<Void> transferLeadership(String target) {
-    return transfer.to(target).thenApply(leader -> null);
+    return transferClient.to(target).thenApply(leader -> null);
   }
 
   @Override
   public CompletionStage<String> transferLeadership() {
-    return transfer.to("");
+    return transferClient.to("");
   }
 
-  private CompletableFuture<String> askForTransfer(String target) {
-    return onLeader(
+  private CompletableFuture<String> requestTransfer(String target) {
+    return callLeaderIfOpen(
             CallKind.TRANSFER,
             target,
             () ->
-                (target.isEmpty() ? handOver() : transferHere(target))
+                (target.isEmpty() ? transferToUpToDateVoter() : transferOnLeader(target))
                     .thenApply(leader -> leader.getBytes(StandardCharsets.UTF_8)))
         .thenApply(RaftClusterAdmin::text);
   }
@@ -124,12 +126,12 @@ public final class RaftClusterAdmin implements ClusterAdmin {
         : snapshot.get();
   }
 
-  private CompletableFuture<byte[]> onLeader(
-      CallKind kind, String body, Supplier<CompletableFuture<byte[]>> here) {
+  private CompletableFuture<byte[]> callLeaderIfOpen(
+      CallKind kind, String body, Supplier<CompletableFuture<byte[]>> local) {
     if (closed.get()) {
       return ChangeFailures.refused(Code.CLOSED, "the node is closed");
     }
-    return atLeader(kind, body, here);
+    return callLeader(kind, body, local);
   }
 
   private static CompletableFuture<byte[]> done(CompletableFuture<?> stage) {
@@ -137,15 +139,15 @@ public final class RaftClusterAdmin implements ClusterAdmin {
   }
 
   /** As {@link #leave}, of this node itself while it closes. */
-  public CompletableFuture<byte[]> leaveAtLast() {
-    return atLeader(CallKind.LEAVE, nodeId, () -> done(leaveHere(nodeId)));
+  public CompletableFuture<byte[]> leaveOnShutdown() {
+    return callLeader(CallKind.LEAVE, nodeId, () -> done(leaveOnLeader(nodeId)));
   }
 
-  private CompletableFuture<byte[]> atLeader(
-      CallKind kind, String body, Supplier<CompletableFuture<byte[]>> here) {
+  private CompletableFuture<byte[]> callLeader(
+      CallKind kind, String body, Supplier<CompletableFuture<byte[]>> local) {
     RaftView view = consensus.view();
     if (view.leaderReady()) {
-      return here.get();
+      return local.get();
     }
     Optional<Peer> leader = view.leader().filter(peer -> !peer.nodeId().equals(nodeId));
     if (leader.isEmpty()) {
@@ -164,33 +166,33 @@ public final class RaftClusterAdmin implements ClusterAdmin {
   }
 
   /** On the leader: as {@link #join}. */
-  public CompletableFuture<Void> joinHere(String joining, String raftAddress) {
+  public CompletableFuture<Void> joinOnLeader(String joining, String raftAddress) {
     return configuration.join(joining, raftAddress);
   }
 
   /** On the leader: as {@link #leave}. */
-  public CompletableFuture<Void> leaveHere(String leaving) {
+  public CompletableFuture<Void> leaveOnLeader(String leaving) {
     return configuration.leave(leaving);
   }
 
   /** On the leader: to whoever has most of the log. */
-  public CompletableFuture<String> handOver() {
-    return handOver.toMostUpToDate();
+  public CompletableFuture<String> transferToUpToDateVoter() {
+    return transfer.toMostUpToDate();
   }
 
   /** On the leader: to a voter that has applied an entry. */
-  public CompletableFuture<String> handOver(long applied) {
-    return handOver.toWhoHasApplied(applied);
+  public CompletableFuture<String> transferToUpToDateVoter(long applied) {
+    return transfer.toVoterThatApplied(applied);
   }
 
   /** On the leader: answers who leads then. */
-  public CompletableFuture<String> transferHere(String target) {
-    return handOver.to(target);
+  public CompletableFuture<String> transferOnLeader(String target) {
+    return transfer.to(target);
   }
 
   /** Fails the changes that are still waiting. */
   public void close() {
-    pause.close();
+    retryDelay.close();
   }
 
   /** What autopilot changes. */

@@ -13,7 +13,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
-/** Before something is tried again. Safe for use from any thread. */
+/** A short, non-blocking delay between attempts. Safe for use from any thread. */
 final class RetryDelay {
   static final long MILLIS = 50;
 

@@ -3,8 +3,11 @@
  * SPDX-License-Identifier: Apache-2.0
  */
 /**
- * Changes of the configuration (Raft §6) and of who leads: asked for by people, by nodes that leave
- * or by autopilot, checked and made on the leader, one at a time.
+ * Changes the Raft configuration (Raft §6) and transfers leadership, on request of an operator, a
+ * departing node or autopilot.
+ *
+ * <p>{@code RaftClusterAdmin} forwards requests to the leader, where {@code ConfigurationChanges}
+ * checks and makes them one at a time. Internal.
  */
 @NullMarked
 package io.quorate.cluster.impl.reconfiguration;

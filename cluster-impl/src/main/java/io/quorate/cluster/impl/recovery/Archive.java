@@ -51,7 +51,7 @@ public record Archive(Path file, long bytes, BackupHeader header, List<Part> par
    */
   public static Archive verify(Path file) throws RecoveryException {
     Archive archive = whole(file);
-    NewerContent.refuse(archive);
+    ArchiveVersionCheck.verify(archive);
     return archive;
   }
 

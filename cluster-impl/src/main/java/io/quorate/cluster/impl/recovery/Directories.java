@@ -13,7 +13,7 @@ import java.nio.file.StandardOpenOption;
 import java.util.Comparator;
 import java.util.stream.Stream;
 
-/** Directories that are moved into their place only when they are whole, and durably. */
+/** Durable, atomic operations on directories. */
 final class Directories {
   private Directories() {}
 

@@ -17,7 +17,7 @@ import java.util.UUID;
 import java.util.concurrent.ThreadLocalRandom;
 
 /**
- * The identity of a cluster that is made of another's state, and of its only voter.
+ * The identity of a restored or recovered cluster, and of its only voter.
  *
  * @param node the content of its {@code node.json}
  * @param address its Raft address

@@ -5,8 +5,8 @@
 package io.quorate.cluster.impl.recovery;
 
 import io.quorate.cluster.impl.consensus.LogPosition;
-import io.quorate.cluster.impl.consensus.NewLog;
 import io.quorate.cluster.impl.consensus.OfflineLog;
+import io.quorate.cluster.impl.consensus.OfflineLogWriter;
 import io.quorate.cluster.impl.format.AddressFile;
 import io.quorate.cluster.impl.format.AddressFile.Storage;
 import io.quorate.cluster.impl.format.DataDirectory;
@@ -172,7 +172,7 @@ public final class Recovery implements AutoCloseable {
   }
 
   /**
-   * Does it.
+   * Creates the new cluster from this node's log.
    *
    * @param address the node's Raft address from now on
    * @param skipped indexes of entries that no node can apply, each of which is replaced by a record
@@ -195,7 +195,7 @@ public final class Recovery implements AutoCloseable {
         Directories.move(other, removed.resolve(other.getFileName()));
       }
       Directories.clear(prepared);
-      NewLog.fork(group, prepared, made.id(), made.voter(), records);
+      OfflineLogWriter.fork(group, prepared, made.id(), made.voter(), records);
       Directories.sync(prepared);
       // From here to the last step a node refuses to start, as it finds two clusters. The one that
       // node.json names is whole, the old or the new: if this ends here, the next one begins there.

@@ -16,8 +16,8 @@ import java.util.Set;
 import java.util.zip.CRC32C;
 
 /**
- * What becomes of an entry that no node could apply, and of later ones that repeat it: a node whose
- * command was in it has sent that again to the next leader, before that halted as well.
+ * Rewrites a log entry that no node can apply. Its commands are also removed from later entries,
+ * because their senders may have retried them with the next leader.
  */
 final class SkippedEntry {
   /** A command of a session, whichever entry it is in. */

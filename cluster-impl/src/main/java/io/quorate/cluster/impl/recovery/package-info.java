@@ -3,8 +3,9 @@
  * SPDX-License-Identifier: Apache-2.0
  */
 /**
- * Works on data directories and archives while no node runs on them: inspects and restores backups,
- * and makes a cluster of what is left of one. Internal; the commands of {@code clusterctl} use it.
+ * Offline operations on data directories: {@code Archive} verifies a backup, {@code Restore}
+ * creates a cluster from one, and {@code Recovery} creates one from a surviving node after quorum
+ * loss. Internal; {@code clusterctl} uses it.
  */
 @NullMarked
 package io.quorate.cluster.impl.recovery;

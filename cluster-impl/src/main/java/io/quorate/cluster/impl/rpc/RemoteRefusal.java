@@ -7,7 +7,7 @@ package io.quorate.cluster.impl.rpc;
 import io.quorate.cluster.ClusterException.Code;
 
 /** Another node answered a call with a refusal: it has done nothing. */
-public final class RemoteRefusal extends RuntimeException implements Refusal {
+public final class RemoteRefusal extends RuntimeException {
   private static final long serialVersionUID = 1L;
 
   /** Why. */
@@ -19,7 +19,7 @@ public final class RemoteRefusal extends RuntimeException implements Refusal {
     this.code = code;
   }
 
-  @Override
+  /** Why the call was refused. */
   public Code code() {
     return code;
   }

@@ -2,7 +2,10 @@
  * Copyright 2026 The Quorate Authors
  * SPDX-License-Identifier: Apache-2.0
  */
-/** Calls between nodes: their kinds, the route to the leader, and refusals. Internal. */
+/**
+ * Calls between nodes over the Raft port: {@code CallKind} lists them, {@code PeerLinks} sends and
+ * {@code IncomingCalls} answers; {@code CurrentRoute} says where the leader is. Internal.
+ */
 @NullMarked
 package io.quorate.cluster.impl.rpc;
 

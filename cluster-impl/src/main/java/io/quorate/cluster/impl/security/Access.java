@@ -25,9 +25,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Who may do what at the management port. Callers are known by the certificate of their connection
- * or by a bearer token; with neither TLS nor tokens nobody is asked, and the port listens on
- * loopback unless the network was declared to be trusted. Safe for use from any thread.
+ * Authenticates and authorizes callers of the management port, by client certificate or bearer
+ * token. With neither TLS nor tokens every caller is admitted, and the port listens on loopback
+ * unless the network is declared trusted. Safe for use from any thread.
  */
 public final class Access {
   private static final Logger LOG = LoggerFactory.getLogger(Access.class);
@@ -42,7 +42,7 @@ public final class Access {
   private final Map<Role, List<NamePattern>> patterns = new EnumMap<>(Role.class);
   private final Optional<Path> tokensFile;
   private final Function<Path, Tokens> reader;
-  private final FileContents contents;
+  private final FileChangeDetector files;
   private final boolean anonymousRead;
   private final boolean networkTrusted;
   private final DenialLimit denials = new DenialLimit();
@@ -73,7 +73,7 @@ public final class Access {
     patterns.put(Role.WRITER, NamePattern.all(config.get(ConfigKeys.SECURITY_WRITERS)));
     patterns.put(Role.OPERATOR, NamePattern.all(config.get(ConfigKeys.SECURITY_OPERATORS)));
     this.tokensFile = config.get(ConfigKeys.SECURITY_TOKENS_FILE);
-    this.contents = new FileContents(tokensFile.stream().toList());
+    this.files = new FileChangeDetector(tokensFile.stream().toList());
     this.anonymousRead = config.get(ConfigKeys.SECURITY_ANONYMOUS);
     this.networkTrusted = config.get(ConfigKeys.SECURITY_ALLOW_INSECURE);
     this.tokens = tokensFile.map(reader).orElse(Tokens.NONE);
@@ -85,23 +85,22 @@ public final class Access {
   }
 
   /**
-   * Tells of denials that are not told yet, and reads the tokens again if their file has changed,
-   * or could not be used when it was read last. Changes nothing if it cannot be used; called by one
-   * thread, from time to time.
+   * Flushes the audit log, and reloads the tokens if their file has changed or the last reload
+   * failed. A bad file changes nothing. Called periodically by one thread.
    */
   public void refresh() {
     audit.flush();
     try {
-      if (!contents.changed() && problem.isEmpty()) {
+      if (!files.changed() && problem.isEmpty()) {
         return;
       }
       tokens = tokensFile.map(reader).orElse(Tokens.NONE);
       problem = "";
       LOG.info("Tokens read again");
     } catch (RuntimeException e) {
-      // Whatever went wrong: the file is read again at the next look.
+      // Whatever went wrong: the file is read again at the next refresh.
       String before = problem;
-      problem = "the tokens before stay in use: " + BadCredentialsException.told(e);
+      problem = "the tokens before stay in use: " + BadCredentialsException.describe(e);
       if (!problem.equals(before)) {
         LOG.warn("{} {}", LogCode.BAD_TOKENS, problem);
       }
@@ -114,7 +113,7 @@ public final class Access {
   }
 
   /** Whether callers have to say who they are. */
-  public boolean asks() {
+  public boolean requiresAuthentication() {
     return (tls.isPresent() && verified) || tokensFile.isPresent();
   }
 
@@ -122,8 +121,8 @@ public final class Access {
    * Whether callers may come from there at all, on a port that somebody else has opened: where
    * nobody is asked, only this machine's, unless the network was declared to be trusted.
    */
-  public boolean takesFrom(SocketAddress client) {
-    return asks()
+  public boolean acceptsAddress(SocketAddress client) {
+    return requiresAuthentication()
         || networkTrusted
         || !(client instanceof InetSocketAddress address)
         || address.getAddress().isLoopbackAddress();
@@ -140,7 +139,7 @@ public final class Access {
    *     turned away too often just now
    */
   public Caller admit(String from, List<X509Certificate> chain, String authorization, Role needed) {
-    if (!asks()) {
+    if (!requiresAuthentication()) {
       return Caller.ANYBODY;
     }
     String who = DenialLimit.caller(from, chain);
@@ -164,9 +163,9 @@ public final class Access {
    * Whether a caller that was let in would be still: its token and its certificates may have been
    * replaced or have expired since. Counts for nothing if not.
    */
-  public boolean isGood(List<X509Certificate> chain, String authorization, Role needed) {
+  public boolean isStillAuthorized(List<X509Certificate> chain, String authorization, Role needed) {
     try {
-      return !asks() || identify(chain, authorization).may(needed);
+      return !requiresAuthentication() || identify(chain, authorization).may(needed);
     } catch (DeniedException e) {
       return false;
     }

@@ -22,10 +22,10 @@ public final class Audit {
 
   private final String nodeId;
   private final LongSupplier seconds;
-  private long current = Long.MIN_VALUE;
-  private int told;
-  private long untold;
-  private long summed = Long.MIN_VALUE;
+  private long currentSecond = Long.MIN_VALUE;
+  private int logged;
+  private long suppressed;
+  private long lastSummarySecond = Long.MIN_VALUE;
 
   /** The lines of one node. */
   public Audit(String nodeId) {
@@ -38,7 +38,7 @@ public final class Audit {
   }
 
   /**
-   * Tells of a change.
+   * Logs a change.
    *
    * @param caller who asked
    * @param from the address
@@ -59,26 +59,25 @@ public final class Audit {
   }
 
   /**
-   * Tells of somebody who was turned away: of the first few in each second, and of the others how
-   * many there were, as strangers could fill a disk with lines. That number comes before the next
-   * denial that is told, or with the next {@link #flush}.
+   * Logs a denial. Only the first few in each second get a line, so that callers cannot fill the
+   * disk. The count of the rest is logged before the next denial, or by {@link #flush}.
    */
   public void denied(String from, String operation, String why) {
     long left;
     synchronized (this) {
       long second = seconds.getAsLong();
-      if (second != current) {
-        current = second;
-        told = 0;
+      if (second != currentSecond) {
+        currentSecond = second;
+        logged = 0;
       }
-      if (told == MAX_DENIED) {
-        untold++;
+      if (logged == MAX_DENIED) {
+        suppressed++;
         return;
       }
-      told++;
-      left = takeUntold(second);
+      logged++;
+      left = takeSuppressed(second);
     }
-    tellUntold(left);
+    logSuppressed(left);
     LOG.warn(
         "node={} from={} operation=\"{}\" outcome=\"denied\" why=\"{}\"",
         nodeId,
@@ -87,27 +86,27 @@ public final class Audit {
         clean(why));
   }
 
-  /** Tells how many denials are not told yet, if there are any; for a call from time to time. */
+  /** Logs the count of suppressed denials, if any; called periodically. */
   public void flush() {
     long left;
     synchronized (this) {
-      left = takeUntold(seconds.getAsLong());
+      left = takeSuppressed(seconds.getAsLong());
     }
-    tellUntold(left);
+    logSuppressed(left);
   }
 
-  /** What is to be told now: that too is one line in a second. */
-  private long takeUntold(long second) {
-    if (untold == 0 || second == summed) {
+  /** The count to log now; at most once a second. */
+  private long takeSuppressed(long second) {
+    if (suppressed == 0 || second == lastSummarySecond) {
       return 0;
     }
-    summed = second;
-    long left = untold;
-    untold = 0;
+    lastSummarySecond = second;
+    long left = suppressed;
+    suppressed = 0;
     return left;
   }
 
-  private void tellUntold(long left) {
+  private void logSuppressed(long left) {
     if (left > 0) {
       LOG.warn("node={} outcome=\"denied\" untold={}", nodeId, left);
     }
@@ -123,6 +122,6 @@ public final class Audit {
   }
 
   private static String clean(String text) {
-    return OneLine.of(text, MAX_CHARS).replace('"', '?');
+    return LogSanitizer.oneLine(text, MAX_CHARS).replace('"', '?');
   }
 }

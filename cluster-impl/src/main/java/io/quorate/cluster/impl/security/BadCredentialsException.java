@@ -7,7 +7,7 @@ package io.quorate.cluster.impl.security;
 import io.quorate.cluster.ClusterStartException;
 import org.jspecify.annotations.Nullable;
 
-/** The files with credentials are not such as this node can use; the message names key and file. */
+/** A certificate, key or token file cannot be used; the message names the setting and the file. */
 public final class BadCredentialsException extends ClusterStartException {
   private static final long serialVersionUID = 1L;
 
@@ -15,8 +15,8 @@ public final class BadCredentialsException extends ClusterStartException {
     super(message, cause);
   }
 
-  /** What to tell of a reading that failed, foreseen or not. */
-  static String told(RuntimeException e) {
+  /** Describes a failure to read the files, expected or not. */
+  static String describe(RuntimeException e) {
     return e instanceof BadCredentialsException
         ? String.valueOf(e.getMessage())
         : "the files could not be read: " + e;

@@ -45,12 +45,12 @@ public final class ClientTls {
     if (cert.isPresent() && key.isPresent()) {
       List<X509Certificate> chain = PemFiles.certificates("quorate.tls.cert", cert.get());
       PrivateKey secret = PemFiles.privateKey("quorate.tls.key", key.get(), password);
-      Credentials credentials = new Credentials(1, secret, chain, new TrustsAll());
+      Credentials credentials = new Credentials(1, secret, chain, new InsecureTrustManager());
       credentials.checkPair(cert.get(), key.get());
       own = new KeyManager[] {new LiveKeyManager(() -> credentials, alias -> credentials)};
     }
     X509ExtendedTrustManager trust =
-        skipVerify ? new TrustsAll() : new NamedServer(trust(ca), server);
+        skipVerify ? new InsecureTrustManager() : new NamedServer(trust(ca), server);
     try {
       SSLContext context = SSLContext.getInstance(Tls.PROTOCOL);
       context.init(own, new TrustManager[] {trust}, null);
@@ -104,7 +104,7 @@ public final class ClientTls {
     }
 
     private void check(X509Certificate[] chain) throws CertificateException {
-      Chains.checkServer(trust, chain);
+      CertificateChains.checkServer(trust, chain);
       CertificateNames names = CertificateNames.of(chain[0]);
       if (!names.isHost(server)) {
         throw new CertificateException(

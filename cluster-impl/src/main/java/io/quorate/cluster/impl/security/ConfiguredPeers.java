@@ -6,7 +6,10 @@ package io.quorate.cluster.impl.security;
 
 import java.util.function.Predicate;
 
-/** Who votes or listens already, and may keep a certificate that no newcomer may have. */
+/**
+ * The nodes already in the Raft configuration. They may keep a certificate that would be refused
+ * from a joining node.
+ */
 public interface ConfiguredPeers {
   /** Nobody is in the cluster yet. */
   ConfiguredPeers NONE =

@@ -26,7 +26,7 @@ import javax.net.ssl.X509ExtendedTrustManager;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a node shows and whom it trusts, as read from its files at one time. Immutable.
+ * A node's key, certificate chain and trusted CAs, as read at one time. Immutable.
  *
  * @param generation grows with each reading
  * @param key the private key
@@ -54,7 +54,9 @@ record Credentials(
     X509ExtendedTrustManager trust;
     try {
       trust =
-          settings.skipVerify() ? new TrustsAll() : trust(PemFiles.certificates(CA, settings.ca()));
+          settings.skipVerify()
+              ? new InsecureTrustManager()
+              : trust(PemFiles.certificates(CA, settings.ca()));
     } catch (GeneralSecurityException e) {
       throw new BadCredentialsException(CA + " = " + settings.ca() + " cannot be used: " + e, e);
     }
@@ -143,7 +145,7 @@ record Credentials(
       return;
     }
     try {
-      Chains.checkNode(trust, chain.toArray(X509Certificate[]::new));
+      CertificateChains.checkNode(trust, chain.toArray(X509Certificate[]::new));
     } catch (GeneralSecurityException e) {
       throw new BadCredentialsException(
           certificate

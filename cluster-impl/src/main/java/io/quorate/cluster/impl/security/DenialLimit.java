@@ -14,13 +14,11 @@ import java.util.Map;
 import java.util.function.LongSupplier;
 
 /**
- * How often somebody may be turned away before nothing is looked at any more: a bucket of tokens
- * for each address, filled at a steady rate, from which every denial takes one. Whoever is never
- * denied has none. Safe for use from any thread.
+ * Rate-limits callers that are denied repeatedly: each denial takes a token from the caller's
+ * bucket, and a caller with an empty bucket is refused unchecked. Safe for use from any thread.
  *
- * <p>Who shows a certificate is counted by it beside the address, so that others at the same
- * address, such as a node, do not wait for somebody who guesses tokens. Addresses of version 6
- * count by their first 64 bits, all of which one host may have.
+ * <p>Buckets are keyed by address and certificate, so a client that guesses tokens does not lock
+ * out a node at the same address. IPv6 addresses count by their /64 prefix, which one host may own.
  */
 final class DenialLimit {
   /** Denials at once. */

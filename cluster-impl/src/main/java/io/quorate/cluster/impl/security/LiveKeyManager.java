@@ -14,7 +14,7 @@ import javax.net.ssl.SSLEngine;
 import javax.net.ssl.X509ExtendedKeyManager;
 import org.jspecify.annotations.Nullable;
 
-/** Shows the node's certificate of the moment, whatever is asked for: there is one. */
+/** A key manager that always presents the most recently loaded certificate. */
 final class LiveKeyManager extends X509ExtendedKeyManager {
   private final Supplier<Credentials> current;
   private final Function<String, @Nullable Credentials> byAlias;

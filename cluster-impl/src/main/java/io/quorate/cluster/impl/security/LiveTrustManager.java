@@ -12,8 +12,8 @@ import javax.net.ssl.X509ExtendedTrustManager;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Judges the certificates that come in at one port, or that the servers called from there show, by
- * the authorities of the moment and by whom they name.
+ * The trust manager of one port: checks clients and servers against the most recently loaded CAs,
+ * and checks the names in their certificates.
  */
 final class LiveTrustManager extends X509ExtendedTrustManager {
   private final Tls tls;

@@ -16,9 +16,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Tells which certificates are nodes'. One that could as well be a client's, or whose names cannot
- * all be read, lets nobody in anew; nodes that are in the cluster keep theirs, with a warning. Safe
- * for use from any thread.
+ * Decides whether a certificate identifies a node. A certificate that could be a client's, or has
+ * unreadable names, is refused from a joining node; configured nodes keep theirs, with a warning.
+ * Safe for use from any thread.
  */
 final class NodeCertificates {
   private static final Logger LOG = LoggerFactory.getLogger(NodeCertificates.class);
@@ -26,19 +26,19 @@ final class NodeCertificates {
   /** {@code serverAuth} and {@code clientAuth} of RFC 5280 §4.2.1.12. */
   private static final List<String> BOTH_USES = List.of("1.3.6.1.5.5.7.3.1", "1.3.6.1.5.5.7.3.2");
 
-  /** How long a refusal is told: whoever is refused tries again. */
-  private static final Duration TOLD = Duration.ofMinutes(1);
+  /** How long a refusal stays among the warnings; a refused node keeps retrying. */
+  private static final Duration WARNING_LIFETIME = Duration.ofMinutes(1);
 
   private final TlsSettings settings;
-  private final ConfiguredPeers incumbents;
+  private final ConfiguredPeers configuredPeers;
   private volatile @Nullable Refusal refusal;
 
   /** Of somebody whom the authority knows, so that a node may be missed. */
   private record Refusal(String text, long nanos) {}
 
-  NodeCertificates(TlsSettings settings, ConfiguredPeers incumbents) {
+  NodeCertificates(TlsSettings settings, ConfiguredPeers configuredPeers) {
     this.settings = settings;
-    this.incumbents = incumbents;
+    this.configuredPeers = configuredPeers;
   }
 
   /**
@@ -57,7 +57,7 @@ final class NodeCertificates {
   /** A node that is about to join believes those that it joins. */
   private boolean mayStay(CertificateNames names) {
     return names.mayBeNodeOf(settings.clusterName())
-        && (!incumbents.known() || incumbents.any(id -> resembles(names, id)));
+        && (!configuredPeers.known() || configuredPeers.any(id -> resembles(names, id)));
   }
 
   /**
@@ -71,7 +71,7 @@ final class NodeCertificates {
       X509Certificate certificate, String nodeId, String incarnation, boolean configured)
       throws CertificateException {
     CertificateNames names = CertificateNames.of(certificate);
-    boolean stays = incumbents.known() ? incumbents.has(nodeId, incarnation) : configured;
+    boolean stays = configuredPeers.known() ? configuredPeers.has(nodeId, incarnation) : configured;
     if (!isGood(certificate, names, nodeId) && !(stays && resembles(names, nodeId))) {
       throw refused(names, fault(certificate, names, nodeId));
     }
@@ -89,7 +89,8 @@ final class NodeCertificates {
    */
   void checkOwn(X509Certificate certificate) throws CertificateException {
     if (isNode(certificate, settings.nodeId())) {
-      keptOnly(certificate).ifPresent(warning -> LOG.warn("{}: {}", settings.nodeId(), warning));
+      rejoinWarning(certificate)
+          .ifPresent(warning -> LOG.warn("{}: {}", settings.nodeId(), warning));
       return;
     }
     throw new CertificateException(
@@ -126,13 +127,13 @@ final class NodeCertificates {
   }
 
   private boolean keeps(CertificateNames names, String nodeId) {
-    return resembles(names, nodeId) && isIncumbent(nodeId);
+    return resembles(names, nodeId) && isConfigured(nodeId);
   }
 
-  private boolean isIncumbent(String nodeId) {
+  private boolean isConfigured(String nodeId) {
     return nodeId.equals(settings.nodeId())
-        ? incumbents.self()
-        : !incumbents.known() || incumbents.any(nodeId::equals);
+        ? configuredPeers.self()
+        : !configuredPeers.known() || configuredPeers.any(nodeId::equals);
   }
 
   private boolean isExactly(CertificateNames names, String nodeId) {
@@ -191,14 +192,14 @@ final class NodeCertificates {
   List<String> warnings(X509Certificate own) {
     List<String> warnings = new ArrayList<>();
     Refusal last = refusal;
-    if (last != null && System.nanoTime() - last.nanos() < TOLD.toNanos()) {
+    if (last != null && System.nanoTime() - last.nanos() < WARNING_LIFETIME.toNanos()) {
       warnings.add(last.text());
     }
-    keptOnly(own).ifPresent(warnings::add);
+    rejoinWarning(own).ifPresent(warnings::add);
     return warnings;
   }
 
-  private Optional<String> keptOnly(X509Certificate own) {
+  private Optional<String> rejoinWarning(X509Certificate own) {
     String self = settings.nodeId();
     CertificateNames names = CertificateNames.of(own);
     return isGood(own, names, self)

@@ -21,7 +21,7 @@ import javax.crypto.spec.PBEKeySpec;
 
 /**
  * Private keys in PKCS#8 (RFC 5958), as the JDK reads them. Older forms, and ciphers that the JDK
- * does not have, are {@link OldPrivateKeys BouncyCastle's}.
+ * does not have, are {@link LegacyPrivateKeys BouncyCastle's}.
  */
 final class PrivateKeys {
   private static final List<String> ALGORITHMS = List.of("RSA", "EC", "EdDSA", "RSASSA-PSS", "DSA");
@@ -42,12 +42,12 @@ final class PrivateKeys {
   static PrivateKey read(PemBlock block, String password)
       throws GeneralSecurityException, IOException {
     if (block.label().equals(PLAIN)) {
-      return decoded(new PKCS8EncodedKeySpec(block.der()));
+      return decode(new PKCS8EncodedKeySpec(block.der()));
     }
-    return block.label().equals(ENCRYPTED) ? opened(block, password) : older(block, password);
+    return block.label().equals(ENCRYPTED) ? decrypt(block, password) : readLegacy(block, password);
   }
 
-  private static PrivateKey decoded(PKCS8EncodedKeySpec encoded) throws GeneralSecurityException {
+  private static PrivateKey decode(PKCS8EncodedKeySpec encoded) throws GeneralSecurityException {
     for (String algorithm : ALGORITHMS) {
       try {
         return KeyFactory.getInstance(algorithm).generatePrivate(encoded);
@@ -58,7 +58,7 @@ final class PrivateKeys {
     throw new InvalidKeySpecException("the key cannot be read: it is none of " + ALGORITHMS);
   }
 
-  private static PrivateKey opened(PemBlock block, String password)
+  private static PrivateKey decrypt(PemBlock block, String password)
       throws GeneralSecurityException, IOException {
     EncryptedPrivateKeyInfo encrypted;
     AlgorithmParameters parameters;
@@ -75,21 +75,21 @@ final class PrivateKeys {
       cipher = Cipher.getInstance(algorithm);
     } catch (IOException | NoSuchAlgorithmException | InvalidKeySpecException e) {
       // An old cipher, or a password beyond ASCII.
-      return older(block, password);
+      return readLegacy(block, password);
     }
     try {
       cipher.init(Cipher.DECRYPT_MODE, secret, parameters);
-      return decoded(encrypted.getKeySpec(cipher));
+      return decode(encrypted.getKeySpec(cipher));
     } catch (GeneralSecurityException e) {
       throw new InvalidKeySpecException(
           "the key cannot be opened; check quorate.tls.key-password", e);
     }
   }
 
-  private static PrivateKey older(PemBlock block, String password)
+  private static PrivateKey readLegacy(PemBlock block, String password)
       throws GeneralSecurityException, IOException {
     try {
-      return OldPrivateKeys.read(block.text(), password.toCharArray());
+      return LegacyPrivateKeys.read(block.text(), password.toCharArray());
     } catch (NoClassDefFoundError e) {
       throw new InvalidKeySpecException(
           "BouncyCastle reads this form of key, and is not there; add"

@@ -9,9 +9,9 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** What callers of the management port may do. Each role but the first includes it. */
+/** What a caller of the management port may do. Every role includes {@link #VIEWER}. */
 public enum Role {
-  /** Reads: status, figures, topics, and what read operations of the application answer. */
+  /** Reads: status, metrics, topics, and what read operations of the application answer. */
   VIEWER,
   /** Writes, publishes, subscribes and acknowledges. */
   WRITER,

@@ -56,4 +56,16 @@ public record Signed(byte[] signature, List<byte[]> chain) {
     }
     return certificates.toArray(X509Certificate[]::new);
   }
+
+  /** Checks that the key of this certificate signed the text, but not whether it is trusted. */
+  void verify(X509Certificate signer, byte[] text) throws CertificateException {
+    try {
+      if (Signatures.verify(signer.getPublicKey(), text, signature)) {
+        return;
+      }
+    } catch (GeneralSecurityException e) {
+      throw new CertificateException("its signature cannot be verified: " + e.getMessage(), e);
+    }
+    throw new CertificateException("its signature is not its certificate's");
+  }
 }

@@ -17,9 +17,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicLong;
-import java.util.concurrent.atomic.LongAdder;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManager;
@@ -30,9 +27,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * TLS of all ports of a node: one certificate, one set of authorities, read again when their files
- * change. Handshakes use what was read last; connections that exist are judged again by whoever
- * holds them, who is told by {@link #onReload}. Safe for use from any thread.
+ * TLS for all ports of a node: one certificate and one set of CAs, reloaded when their files
+ * change. New handshakes use the latest; owners of open connections register with {@link #onReload}
+ * to check them again. Safe for use from any thread.
  */
 public final class Tls {
   private static final Logger LOG = LoggerFactory.getLogger(Tls.class);
@@ -40,21 +37,17 @@ public final class Tls {
   /** TLS 1.3 (RFC 8446) and nothing older. */
   public static final String PROTOCOL = "TLSv1.3";
 
-  private static final int MAX_CHARS = 1000;
-  private static final long LOG_NANOS = TimeUnit.SECONDS.toNanos(10);
-
   private final TlsSettings settings;
   private final Clock clock;
   private final NodeCertificates nodes;
-  private final FileContents contents;
+  private final FileChangeDetector files;
   private final X509ExtendedKeyManager keyManager = new LiveKeyManager(this::current, this::find);
   private final Map<Plane, X509ExtendedTrustManager> trustManagers = new EnumMap<>(Plane.class);
-  private final Map<Plane, LongAdder> refusals = new EnumMap<>(Plane.class);
-  private final Map<Plane, AtomicLong> told = new EnumMap<>(Plane.class);
+  private final RefusedConnections refusals;
   private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
   private volatile Credentials current;
   private volatile Credentials previous;
-  private volatile Ending ending;
+  private volatile CertificateExpiry expiry;
   private volatile String problem = "";
 
   /**
@@ -69,25 +62,24 @@ public final class Tls {
   /**
    * Reads the files.
    *
-   * @param incumbents who may keep its certificate
+   * @param configuredPeers who may keep its certificate
    * @throws BadCredentialsException when they are not such as this node can use
    */
-  public Tls(TlsSettings settings, Clock clock, ConfiguredPeers incumbents) {
+  public Tls(TlsSettings settings, Clock clock, ConfiguredPeers configuredPeers) {
     this.settings = settings;
     this.clock = clock;
-    this.nodes = new NodeCertificates(settings, incumbents);
-    this.contents =
-        new FileContents(
+    this.refusals = new RefusedConnections(settings.nodeId());
+    this.nodes = new NodeCertificates(settings, configuredPeers);
+    this.files =
+        new FileChangeDetector(
             settings.skipVerify()
                 ? List.of(settings.certificate(), settings.key())
                 : List.of(settings.ca(), settings.certificate(), settings.key()));
     this.current = Credentials.read(settings, nodes, 1, clock.instant());
     this.previous = current;
-    this.ending = Ending.of(current);
+    this.expiry = CertificateExpiry.of(current);
     for (Plane plane : Plane.values()) {
       trustManagers.put(plane, new LiveTrustManager(this, plane));
-      refusals.put(plane, new LongAdder());
-      told.put(plane, new AtomicLong(System.nanoTime() - LOG_NANOS));
     }
     if (settings.skipVerify()) {
       LOG.warn(
@@ -106,9 +98,9 @@ public final class Tls {
   public void refresh() {
     boolean changed;
     try {
-      changed = contents.changed() || !problem.isEmpty();
+      changed = files.changed() || !problem.isEmpty();
     } catch (RuntimeException e) {
-      unusable(e);
+      onReloadFailed(e);
       return;
     }
     if (changed) {
@@ -116,14 +108,14 @@ public final class Tls {
     }
   }
 
-  /** Reads the files again; what cannot be used changes nothing, and is told. */
+  /** Reads the files again; a failure is logged and changes nothing. */
   private void reload() {
     try {
       Credentials read =
           Credentials.read(settings, nodes, current.generation() + 1, clock.instant());
       previous = current;
       current = read;
-      ending = Ending.of(read);
+      expiry = CertificateExpiry.of(read);
       problem = "";
       LOG.info(
           "{}: certificates read again; {} is valid until {}",
@@ -131,16 +123,16 @@ public final class Tls {
           read.own().getSubjectX500Principal().getName(),
           read.own().getNotAfter().toInstant());
     } catch (RuntimeException e) {
-      unusable(e);
+      onReloadFailed(e);
       return;
     }
     listeners.forEach(Runnable::run);
   }
 
-  /** Whatever went wrong: the files are read again at the next look. */
-  private void unusable(RuntimeException e) {
+  /** Whatever went wrong: the files are read again at the next refresh. */
+  private void onReloadFailed(RuntimeException e) {
     String before = problem;
-    problem = "the certificates before stay in use: " + BadCredentialsException.told(e);
+    problem = "the certificates before stay in use: " + BadCredentialsException.describe(e);
     if (!problem.equals(before)) {
       LOG.warn("{}: {} {}", settings.nodeId(), LogCode.BAD_CERTIFICATE, problem);
     }
@@ -201,16 +193,16 @@ public final class Tls {
    */
   public void checkCaller(Plane plane, X509Certificate[] chain) throws CertificateException {
     if (!plane.nodesOnly()) {
-      Chains.checkClient(current.trust(), chain);
+      CertificateChains.checkClient(current.trust(), chain);
       return;
     }
-    Chains.checkNode(current.trust(), chain);
+    CertificateChains.checkNode(current.trust(), chain);
     nodes.check(chain[0]);
   }
 
   /** Whether the holder is the node that was called by this id; any node, if by none. */
   void checkCalled(X509Certificate[] chain, @Nullable String called) throws CertificateException {
-    Chains.checkServer(current.trust(), chain);
+    CertificateChains.checkServer(current.trust(), chain);
     nodes.check(chain[0]);
     if (called != null && !nodes.isNode(chain[0], called)) {
       throw new CertificateException(
@@ -236,14 +228,7 @@ public final class Tls {
     X509Certificate[] chain = signed.certificates();
     checkCaller(Plane.MEMBERSHIP, chain);
     nodes.checkMember(chain[0], nodeId, incarnation, configured);
-    try {
-      if (Signatures.verify(chain[0].getPublicKey(), text, signed.signature())) {
-        return;
-      }
-    } catch (GeneralSecurityException e) {
-      throw new CertificateException("its signature cannot be verified: " + e.getMessage(), e);
-    }
-    throw new CertificateException("its signature is not its certificate's");
+    signed.verify(chain[0], text);
   }
 
   /** Whether the holder may act as a node. */
@@ -260,32 +245,14 @@ public final class Tls {
     return current.trust().getAcceptedIssuers();
   }
 
-  /** Counts a connection that was refused, and tells it from time to time. */
+  /** Counts a refused connection, and logs it at a limited rate. */
   public void refused(Plane plane, String who, Throwable why) {
-    LongAdder count = refusals.get(plane);
-    AtomicLong last = told.get(plane);
-    if (count == null || last == null) {
-      return;
-    }
-    count.increment();
-    long now = System.nanoTime();
-    long before = last.get();
-    if (now - before >= LOG_NANOS && last.compareAndSet(before, now)) {
-      LOG.warn(
-          "{}: {} {} port: {} is refused: {} ({} so far)",
-          settings.nodeId(),
-          LogCode.PEER_REFUSED,
-          plane.label(),
-          OneLine.of(who, MAX_CHARS),
-          OneLine.of(String.valueOf(why.getMessage()), MAX_CHARS),
-          count.sum());
-    }
+    refusals.record(plane, who, why);
   }
 
   /** Connections refused at a port so far. */
   public long refusals(Plane plane) {
-    LongAdder count = refusals.get(plane);
-    return count == null ? 0 : count.sum();
+    return refusals.count(plane);
   }
 
   /**
@@ -293,7 +260,7 @@ public final class Tls {
    * whichever is first.
    */
   public Instant expiry() {
-    return ending.at();
+    return expiry.at();
   }
 
   /** Time until {@link #expiry}, negative when it has passed. */
@@ -311,7 +278,7 @@ public final class Tls {
     problem().ifPresent(warnings::add);
     warnings.addAll(nodes.warnings(current.own()));
     if (validFor().compareTo(early) < 0) {
-      warnings.add(ending.warning(clock.instant()));
+      warnings.add(expiry.warning(clock.instant()));
     }
     if (settings.skipVerify()) {
       warnings.add("quorate.tls.skip-verify=true: anybody can act as a node");

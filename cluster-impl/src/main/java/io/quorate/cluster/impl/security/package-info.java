@@ -3,8 +3,10 @@
  * SPDX-License-Identifier: Apache-2.0
  */
 /**
- * Who may take part and who may ask: certificates of nodes and clients, their renewal while the
- * node runs, bearer tokens and roles.
+ * Authenticates nodes and clients, and authorizes management calls.
+ *
+ * <p>{@code Tls} holds and reloads the node's certificates, {@code Access} maps client certificates
+ * and bearer tokens to roles, and {@code Audit} logs changes and denials. Internal.
  */
 @NullMarked
 package io.quorate.cluster.impl.security;

@@ -24,7 +24,6 @@ import io.quorate.cluster.impl.telemetry.NodeCounters;
 import io.quorate.cluster.impl.topics.TopicCommand;
 import io.quorate.cluster.spi.LogCode;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -45,6 +44,7 @@ final class FrameApplier {
   private final Tables tables;
   private final OutcomeSinks sinks;
   private final NodeCounters counters;
+  private final SystemCommandApplier system;
   private List<OperationKey> called = List.of();
   private volatile boolean stopped;
 
@@ -59,6 +59,7 @@ final class FrameApplier {
     this.tables = tables;
     this.sinks = sinks;
     this.counters = counters;
+    this.system = new SystemCommandApplier(settings.nodeId(), handlers, tables);
   }
 
   /** What is being applied now has no outcome. */
@@ -97,8 +98,8 @@ final class FrameApplier {
     for (int i = 0; frame.nextCommand(); i++) {
       Outcome outcome =
           id == SessionTable.NONE
-              ? system(position, frame)
-              : once(position, session, id, first + i, frame);
+              ? system.apply(position, frame)
+              : applyOnce(position, session, id, first + i, frame);
       outcomes[i] = outcome;
       tables.digest(
           OutcomeDigest.digest(tables.digest(), position.index(), id, first + i, outcome));
@@ -106,7 +107,7 @@ final class FrameApplier {
     sinks.applied(position.index(), id, first, outcomes);
   }
 
-  private Outcome once(
+  private Outcome applyOnce(
       LogPosition position,
       @Nullable Session session,
       long sessionId,
@@ -141,7 +142,7 @@ final class FrameApplier {
     OperationKey key = frame.key();
     if (SystemCommand.isForTopics(key)) {
       try {
-        return system(position, frame);
+        return system.apply(position, frame);
       } catch (CorruptFrameException e) {
         // A text that older nodes put into the log, where it halted them all.
         return new Outcome.HandlerError(
@@ -205,12 +206,12 @@ final class FrameApplier {
               .topics()
               .apply(new TopicCommand.Publish(publication), position.index(), tables.logTime())
               .encode();
-      fold(position, session, sequence, publication.encode());
-      fold(position, session, sequence, reply);
+      addToDigest(position, session, sequence, publication.encode());
+      addToDigest(position, session, sequence, reply);
     }
   }
 
-  private void fold(LogPosition position, long session, long sequence, byte[] bytes) {
+  private void addToDigest(LogPosition position, long session, long sequence, byte[] bytes) {
     tables.digest(
         OutcomeDigest.digest(
             tables.digest(), position.index(), session, sequence, new Outcome.Success(bytes)));
@@ -226,7 +227,7 @@ final class FrameApplier {
     } catch (Exception e) {
       failure = e;
     } finally {
-      noteSlow(operation, System.nanoTime() - begin);
+      warnIfSlow(operation, System.nanoTime() - begin);
     }
     if (stopped) {
       throw new IllegalStateException("the method was interrupted, as the node is closing");
@@ -269,7 +270,7 @@ final class FrameApplier {
     return known != null && known.nodeId().equals(settings.nodeId()) && sinks.awaits(session);
   }
 
-  private void noteSlow(BoundOperation operation, long nanos) {
+  private void warnIfSlow(BoundOperation operation, long nanos) {
     if (nanos > settings.slowNanos()) {
       counters.slowHandler();
       LOG.warn(
@@ -279,37 +280,6 @@ final class FrameApplier {
           HandlerRegistry.label(operation.key()),
           nanos / 1_000_000);
     }
-  }
-
-  private Outcome system(LogPosition position, LogFrameReader frame) throws IOException {
-    SystemCommand command =
-        SystemCommand.decode(
-            frame.key(), frame.array(), frame.payloadOffset(), frame.payloadLength());
-    byte[] reply = new byte[0];
-    switch (command) {
-      case SystemCommand.OpenSession open -> {
-        long id = tables.sessions().open(open.nodeId(), open.timeoutMillis(), tables.logTime());
-        reply = ByteBuffer.allocate(Long.BYTES).putLong(id).array();
-      }
-      case SystemCommand.PutMember put -> tables.members().put(put.member());
-      case SystemCommand.RemoveMember remove -> {
-        tables.members().remove(remove.nodeId());
-        tables.topics().removeNode(remove.nodeId());
-      }
-      case SystemCommand.EnableOperations enable -> tables.enable(enable.labels(), handlers);
-      case SystemCommand.PutShapes put -> tables.putShapes(put.shapes(), handlers);
-      case SystemCommand.RaiseFeatureLevel raise -> tables.raiseFeatureLevel(raise.level());
-      case SystemCommand.RaiseEpoch raise -> tables.raiseEpoch(raise.epoch());
-      case SystemCommand.EntrySkipped skipped ->
-          LOG.warn(
-              "{}: entry {} was taken out of the log by an operator, and nothing is applied",
-              settings.nodeId(),
-              skipped.index());
-      case SystemCommand.ForTopics topics ->
-          reply =
-              tables.topics().apply(topics.command(), position.index(), tables.logTime()).encode();
-    }
-    return new Outcome.Success(reply);
   }
 
   private static Outcome refused(RefusalCode code, String detail) {

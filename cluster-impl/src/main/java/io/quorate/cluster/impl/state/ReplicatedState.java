@@ -19,17 +19,11 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.PriorityQueue;
-import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.Semaphore;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -55,7 +49,7 @@ public final class ReplicatedState implements LogConsumer {
   private final FrameApplier applier;
   private final HaltSwitch halt;
   private final NodeCounters counters;
-  private final ExecutorService thread;
+  private final ApplyThread thread;
   private final CompletableFuture<?> running;
   private final Semaphore room = new Semaphore(QUEUED_ENTRIES);
   private final AtomicLong bytesSinceSnapshot = new AtomicLong();
@@ -70,8 +64,6 @@ public final class ReplicatedState implements LogConsumer {
 
   private volatile LogPosition applied = LogPosition.NONE;
   private final Map<Long, CompletableFuture<Void>> underWay = new ConcurrentHashMap<>();
-  private volatile @Nullable Thread applyThread;
-  private volatile boolean stopped;
 
   /** An empty state. */
   public ReplicatedState(
@@ -86,8 +78,9 @@ public final class ReplicatedState implements LogConsumer {
     this.halt = halt;
     this.counters = counters;
     this.applier = new FrameApplier(settings, handlers, tables, sinks, counters);
-    this.thread = threads.single("apply", handlers.scope()::thread);
-    this.running = CompletableFuture.runAsync(() -> {}, thread);
+    ExecutorService executor = threads.single("apply", handlers.scope()::thread);
+    this.thread = new ApplyThread(executor, halt);
+    this.running = CompletableFuture.runAsync(() -> {}, executor);
   }
 
   /** The product's own tables. */
@@ -102,7 +95,7 @@ public final class ReplicatedState implements LogConsumer {
 
   /** Whether the caller is a replicated method or a read between entries. */
   public boolean isApplyThread() {
-    return Thread.currentThread() == applyThread;
+    return thread.isCurrent();
   }
 
   /** Bytes of entries applied since the last snapshot was captured. */
@@ -130,33 +123,27 @@ public final class ReplicatedState implements LogConsumer {
     room.acquireUninterruptibly();
     CompletableFuture<Void> done = new CompletableFuture<>();
     underWay.put(position.index(), done);
-    if (stopped) {
+    Runnable task =
+        () -> {
+          room.release();
+          if (applyNow(position, frame)) {
+            underWay.remove(position.index());
+            done.complete(null);
+          } else {
+            failEntry(position.index());
+          }
+        };
+    if (thread.isStopped() || !thread.execute(task)) {
       room.release();
-      end(position.index());
-      return done;
-    }
-    try {
-      thread.execute(
-          () -> {
-            room.release();
-            if (applyNow(position, frame)) {
-              underWay.remove(position.index());
-              done.complete(null);
-            } else {
-              end(position.index());
-            }
-          });
-    } catch (RejectedExecutionException e) {
-      room.release();
-      end(position.index());
+      failEntry(position.index());
     }
     return done;
   }
 
-  private void end(long index) {
+  private void failEntry(long index) {
     CompletableFuture<Void> done = underWay.remove(index);
     if (done != null) {
-      done.completeExceptionally(new IllegalStateException(reason()));
+      done.completeExceptionally(new IllegalStateException(thread.stopReason()));
     }
   }
 
@@ -165,31 +152,23 @@ public final class ReplicatedState implements LogConsumer {
    * is interrupted and has no outcome; its entry is applied again at the next start.
    */
   public void awaitIdle(Duration patience) throws InterruptedException {
-    try {
-      thread.submit(() -> {}).get(patience.toNanos(), TimeUnit.NANOSECONDS);
+    if (thread.awaitIdle(patience)) {
       return;
-    } catch (RejectedExecutionException | ExecutionException e) {
-      return;
-    } catch (TimeoutException e) {
-      LOG.warn(
-          "Entry {} is still being applied after {}; it is interrupted, and applied again at the"
-              + " next start",
-          applied.index() + 1,
-          patience);
     }
-    stopped = true;
+    LOG.warn(
+        "Entry {} is still being applied after {}; it is interrupted, and applied again at the"
+            + " next start",
+        applied.index() + 1,
+        patience);
+    thread.stop();
     applier.stop();
-    Thread applying = applyThread;
-    if (applying != null) {
-      applying.interrupt();
-    }
-    underWay.keySet().forEach(this::end);
+    thread.interrupt();
+    underWay.keySet().forEach(this::failEntry);
     room.release(QUEUED_ENTRIES);
   }
 
   private boolean applyNow(LogPosition position, byte[] frame) {
-    applyThread = Thread.currentThread();
-    if (halt.isHalted() || stopped) {
+    if (halt.isHalted() || thread.isStopped()) {
       return false;
     }
     long begin = System.nanoTime();
@@ -197,7 +176,7 @@ public final class ReplicatedState implements LogConsumer {
       int commands = applier.apply(position, frame);
       counters.entryApplied(commands, System.nanoTime() - begin);
     } catch (Throwable e) {
-      if (stopped) {
+      if (thread.isStopped()) {
         return false;
       }
       halt.halt(
@@ -206,11 +185,11 @@ public final class ReplicatedState implements LogConsumer {
       return false;
     }
     bytesSinceSnapshot.addAndGet(frame.length);
-    moved(position, applier.called());
+    advance(position, applier.called());
     return true;
   }
 
-  private void moved(LogPosition position, List<OperationKey> called) {
+  private void advance(LogPosition position, List<OperationKey> called) {
     digests.record(position.index(), tables.digest(), called);
     entriesSinceSnapshot.incrementAndGet();
     applied = position;
@@ -222,11 +201,10 @@ public final class ReplicatedState implements LogConsumer {
   @Override
   public CompletableFuture<?> skip(LogPosition position) {
     CompletableFuture<Void> done = new CompletableFuture<>();
-    execute(
+    thread.execute(
         () -> {
-          applyThread = Thread.currentThread();
-          if (!halt.isHalted() && !stopped && position.index() > applied.index()) {
-            moved(position, List.of());
+          if (!halt.isHalted() && !thread.isStopped() && position.index() > applied.index()) {
+            advance(position, List.of());
           }
           done.complete(null);
         });
@@ -238,10 +216,9 @@ public final class ReplicatedState implements LogConsumer {
    * not throw; it is dropped when the node closes.
    */
   public void whenApplied(long index, Runnable task) {
-    execute(
+    thread.execute(
         () -> {
-          applyThread = Thread.currentThread();
-          if (stopped) {
+          if (thread.isStopped()) {
             return;
           }
           if (applied.index() >= index) {
@@ -252,17 +229,9 @@ public final class ReplicatedState implements LogConsumer {
         });
   }
 
-  private void execute(Runnable task) {
-    try {
-      thread.execute(task);
-    } catch (RejectedExecutionException e) {
-      LOG.debug("Dropped at close; whoever waits is told by its deadline or by the node", e);
-    }
-  }
-
   @Override
   public SnapshotImage capture(Duration limit) throws IOException {
-    return exclusive(
+    return thread.call(
         () -> {
           if (halt.isHalted()) {
             throw new IOException("this node is halted");
@@ -285,7 +254,7 @@ public final class ReplicatedState implements LogConsumer {
 
   /** Captures the state between two entries, for an archive. Waits for the apply thread. */
   public BackupImage captureForBackup() throws IOException {
-    return exclusive(
+    return thread.call(
         () -> {
           if (halt.isHalted()) {
             throw new IOException("this node is halted");
@@ -299,60 +268,19 @@ public final class ReplicatedState implements LogConsumer {
 
   @Override
   public CompletableFuture<?> load(LogPosition position, InputStream in) {
-    return between(
+    return thread.submit(
         () -> {
           try {
             new StateLoader(tables, handlers).load(in);
           } catch (Throwable e) {
             // What is there now is neither the old state nor the new one.
-            stopped = true;
+            thread.stop();
             throw e;
           }
           bytesSinceSnapshot.set(0);
           entriesSinceSnapshot.set(0);
-          moved(position, List.of());
+          advance(position, List.of());
           return position;
         });
-  }
-
-  /** Runs between entries and waits for it. */
-  private <T> T exclusive(Callable<T> task) throws IOException {
-    try {
-      return between(task).get();
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new IOException("interrupted", e);
-    } catch (ExecutionException e) {
-      if (e.getCause() instanceof IOException failure) {
-        throw failure;
-      }
-      throw new IOException(String.valueOf(e.getCause()), e.getCause());
-    }
-  }
-
-  private <T> CompletableFuture<T> between(Callable<T> task) {
-    CompletableFuture<T> result = new CompletableFuture<>();
-    try {
-      thread.execute(
-          () -> {
-            if (stopped) {
-              // A method may have been interrupted in the midst of a change.
-              result.completeExceptionally(new IOException(reason()));
-              return;
-            }
-            try {
-              result.complete(task.call());
-            } catch (Throwable e) {
-              result.completeExceptionally(e);
-            }
-          });
-    } catch (RejectedExecutionException e) {
-      result.completeExceptionally(new IOException(reason(), e));
-    }
-    return result;
-  }
-
-  private String reason() {
-    return halt.isHalted() ? "this node is halted" : "this node is closing";
   }
 }

@@ -33,7 +33,7 @@ public final class SnapshotSections {
     if (!topics && !OF_ONE_VERSION.contains(name)) {
       return Optional.of("section " + name + " is unknown");
     }
-    boolean known = topics ? TopicTable.loads(version) : version == StateSnapshot.VERSION;
+    boolean known = topics ? TopicTable.canLoad(version) : version == StateSnapshot.VERSION;
     return known ? Optional.empty() : Optional.of("section " + name + " has version " + version);
   }
 }

@@ -150,7 +150,7 @@ public final class Tables {
       topics.watchSubscribers(logTime);
     }
     if (featureLevel >= REGISTRATIONS_LEVEL) {
-      topics.noteRegistrations();
+      topics.numberRegistrations();
     }
   }
 

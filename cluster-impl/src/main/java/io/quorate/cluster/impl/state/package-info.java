@@ -3,8 +3,9 @@
  * SPDX-License-Identifier: Apache-2.0
  */
 /**
- * The replicated state: applies log entries in order on one thread, exactly once, and saves and
- * loads what they made. Internal; used by the root package, driven by consensus.
+ * The replicated state machine. {@code ReplicatedState} applies log entries in order on one thread
+ * and saves and loads snapshots, {@code FrameApplier} applies each command exactly once, and {@code
+ * HaltSwitch} stops a node that cannot go on. Internal; driven by consensus.
  */
 @NullMarked
 package io.quorate.cluster.impl.state;

@@ -13,19 +13,19 @@ import java.util.function.ToLongFunction;
 final class DiscoveryMetrics {
   private DiscoveryMetrics() {}
 
-  static void addTo(List<Metric> metrics, MetricsSource figures) {
-    for (DiscoveryStats kind : figures.discovery()) {
+  static void addTo(List<Metric> metrics, MetricsSource source) {
+    for (DiscoveryStats kind : source.discovery()) {
       add(
           metrics,
-          figures,
+          source,
           kind.kind(),
           "refreshes_total",
           Metric.Type.COUNTER,
           "Looks for members that have ended, by kind.",
-          DiscoveryStats::looks);
+          DiscoveryStats::polls);
       add(
           metrics,
-          figures,
+          source,
           kind.kind(),
           "failures_total",
           Metric.Type.COUNTER,
@@ -33,7 +33,7 @@ final class DiscoveryMetrics {
           DiscoveryStats::failures);
       add(
           metrics,
-          figures,
+          source,
           kind.kind(),
           "addresses",
           Metric.Type.GAUGE,
@@ -44,7 +44,7 @@ final class DiscoveryMetrics {
 
   private static void add(
       List<Metric> metrics,
-      MetricsSource figures,
+      MetricsSource source,
       String kind,
       String name,
       Metric.Type type,
@@ -58,7 +58,7 @@ final class DiscoveryMetrics {
             "",
             Map.of("kind", kind),
             () ->
-                figures.discovery().stream()
+                source.discovery().stream()
                     .filter(figure -> figure.kind().equals(kind))
                     .mapToLong(reading)
                     .sum()));

@@ -8,8 +8,8 @@ package io.quorate.cluster.impl.telemetry;
  * What can be read off one kind of discovery.
  *
  * @param kind as in {@code quorate.discovery.kind}
- * @param looks looks that have ended, failed ones included
+ * @param polls looks that have ended, failed ones included
  * @param failures looks that have failed
  * @param addresses addresses known now
  */
-public record DiscoveryStats(String kind, long looks, long failures, int addresses) {}
+public record DiscoveryStats(String kind, long polls, long failures, int addresses) {}

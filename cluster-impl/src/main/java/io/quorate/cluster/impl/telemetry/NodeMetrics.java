@@ -26,18 +26,18 @@ public final class NodeMetrics {
   private NodeMetrics() {}
 
   /** All figures whose value is one number, those of one name side by side. */
-  public static List<Metric> of(NodeCounters counters, MetricsSource figures) {
+  public static List<Metric> of(NodeCounters counters, MetricsSource source) {
     NodeMetrics all = new NodeMetrics();
-    all.membership(counters, figures);
-    DiscoveryMetrics.addTo(all.metrics, figures);
-    all.log(counters, figures);
-    all.writes(counters, figures);
+    all.membership(counters, source);
+    DiscoveryMetrics.addTo(all.metrics, source);
+    all.log(counters, source);
+    all.writes(counters, source);
     all.reads(counters);
-    all.connections(figures);
-    TlsMetrics.addTo(all.metrics, figures);
-    TopicMetrics.addTo(all.metrics, figures.topics());
-    all.bytes("log", "Size of the log on disk.", figures::logBytes);
-    all.bytes("free_space", "Free space of the data directory.", figures::freeSpaceBytes);
+    all.connections(source);
+    TlsMetrics.addTo(all.metrics, source);
+    TopicMetrics.addTo(all.metrics, source.topics());
+    all.bytes("log", "Size of the log on disk.", source::logBytes);
+    all.bytes("free_space", "Free space of the data directory.", source::freeSpaceBytes);
     return List.copyOf(all.metrics);
   }
 
@@ -45,9 +45,9 @@ public final class NodeMetrics {
    * Those, and of figures that are distributions the count and the sum: for exports that know
    * numbers only.
    */
-  public static List<Metric> flat(NodeCounters counters, MetricsSource figures) {
+  public static List<Metric> flat(NodeCounters counters, MetricsSource source) {
     NodeMetrics all = new NodeMetrics();
-    all.metrics.addAll(of(counters, figures));
+    all.metrics.addAll(of(counters, source));
     all.add(
         "quorate_write_latency_seconds_count",
         Metric.Type.COUNTER,
@@ -65,11 +65,11 @@ public final class NodeMetrics {
     return List.copyOf(all.metrics);
   }
 
-  private void membership(NodeCounters counters, MetricsSource figures) {
-    gauge("members", "Members of the current view, this node included.", figures::members);
-    flag("is_leader", "1 if this node believes to lead.", figures::isLeader);
-    flag("leader_known", "1 if this node knows a leader.", figures::leaderKnown);
-    flag("healthy", "1 if a leader is known and this node can accept writes.", figures::healthy);
+  private void membership(NodeCounters counters, MetricsSource source) {
+    gauge("members", "Members of the current view, this node included.", source::members);
+    flag("is_leader", "1 if this node believes to lead.", source::isLeader);
+    flag("leader_known", "1 if this node knows a leader.", source::leaderKnown);
+    flag("healthy", "1 if a leader is known and this node can accept writes.", source::healthy);
     counter("leader_changes", "Changes of the leader seen by this node.", counters.leaderChanges);
     counter("halts", "Times this node has stopped applying for good.", counters.halts);
     labelled(
@@ -77,21 +77,21 @@ public final class NodeMetrics {
         "Requests to join answered by this node, by result.",
         "result",
         counters.joinRequests);
-    for (String member : figures.memberHealth().keySet()) {
+    for (String member : source.memberHealth().keySet()) {
       add(
           "quorate_member_health_ratio",
           Metric.Type.GAUGE,
           "Health of each member as this node sees it: 0 not heard of, 1 answers in time.",
           "ratio",
           Map.of("member", member),
-          () -> figures.memberHealth().getOrDefault(member, Double.NaN));
+          () -> source.memberHealth().getOrDefault(member, Double.NaN));
     }
   }
 
-  private void log(NodeCounters counters, MetricsSource figures) {
-    gauge("term", "The current Raft term.", figures::term);
-    gauge("commit_index", "The last log index known to be committed.", figures::commitIndex);
-    gauge("applied_index", "The last log index applied on this node.", figures::appliedIndex);
+  private void log(NodeCounters counters, MetricsSource source) {
+    gauge("term", "The current Raft term.", source::term);
+    gauge("commit_index", "The last log index known to be committed.", source::commitIndex);
+    gauge("applied_index", "The last log index applied on this node.", source::appliedIndex);
     counter("entries_applied", "Log entries applied on this node.", counters.entriesApplied);
     counter("commands_applied", "Commands applied on this node.", counters.commandsApplied);
     add(
@@ -105,19 +105,19 @@ public final class NodeMetrics {
         "slow_handlers",
         "Calls slower than quorate.handlers.slow-threshold.",
         counters.slowHandlers);
-    gauge("snapshot_index", "The index that the newest snapshot covers.", figures::snapshotIndex);
+    gauge("snapshot_index", "The index that the newest snapshot covers.", source::snapshotIndex);
     add(
         "quorate_snapshot_age_seconds",
         Metric.Type.GAUGE,
         "Time since the newest snapshot.",
         "seconds",
         Map.of(),
-        () -> figures.snapshotAgeSeconds().orElse(Double.NaN));
+        () -> source.snapshotAgeSeconds().orElse(Double.NaN));
     counter("snapshot_failures", "Snapshots that could not be taken.", counters.snapshotFailures);
-    gauge("sessions", "Sessions kept in replicated state.", figures::sessions);
+    gauge("sessions", "Sessions kept in replicated state.", source::sessions);
   }
 
-  private void writes(NodeCounters counters, MetricsSource figures) {
+  private void writes(NodeCounters counters, MetricsSource source) {
     labelled("writes", "Writes called on this node, by outcome.", "outcome", counters.writes);
     counter("batches", "Batches that have left this node.", counters.batches);
     counter("batch_commands", "Commands in those batches.", counters.batchCommands);
@@ -134,8 +134,8 @@ public final class NodeMetrics {
         "write_duplicates",
         "Commands that came again and were answered from their session.",
         counters.duplicates);
-    gauge("pending_commands", "Commands waiting for their outcome.", figures::pendingCommands);
-    bytes("pending", "Size of the commands waiting for their outcome.", figures::pendingBytes);
+    gauge("pending_commands", "Commands waiting for their outcome.", source::pendingCommands);
+    bytes("pending", "Size of the commands waiting for their outcome.", source::pendingBytes);
   }
 
   private void reads(NodeCounters counters) {
@@ -152,23 +152,23 @@ public final class NodeMetrics {
     }
   }
 
-  private void connections(MetricsSource figures) {
+  private void connections(MetricsSource source) {
     count(
         "grpc_connections_dials",
         "Connections opened to call other nodes.",
-        () -> figures.connections().dials());
+        () -> source.connections().dials());
     count(
         "grpc_connections_reuse",
         "Calls of other nodes that found their connection open.",
-        () -> figures.connections().reuses());
+        () -> source.connections().reuses());
     count(
         "grpc_connections_evictions",
         "Connections to other nodes given up because a call on them failed.",
-        () -> figures.connections().evictions());
+        () -> source.connections().evictions());
     gauge(
         "grpc_connections_active",
         "Connections kept to call other nodes.",
-        () -> figures.connections().active());
+        () -> source.connections().active());
   }
 
   private void gauge(String name, String help, LongSupplier value) {

@@ -33,8 +33,8 @@ public final class PrometheusText {
   private final ExpositionFormatWriter openMetrics = new OpenMetricsTextFormatWriter(false, false);
 
   /** The text of these figures. */
-  public PrometheusText(NodeCounters counters, MetricsSource figures) {
-    registry.register(new MetricCollector(() -> NodeMetrics.of(counters, figures)));
+  public PrometheusText(NodeCounters counters, MetricsSource source) {
+    registry.register(new MetricCollector(() -> NodeMetrics.of(counters, source)));
     registry.register(
         new HistogramCollector(
             "quorate_write_latency_seconds",

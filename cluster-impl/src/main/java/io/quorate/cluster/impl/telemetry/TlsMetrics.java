@@ -13,11 +13,11 @@ import java.util.TreeMap;
 final class TlsMetrics {
   private TlsMetrics() {}
 
-  static void addTo(List<Metric> metrics, MetricsSource figures) {
-    figures.tls().ifPresent(now -> add(metrics, figures, now));
+  static void addTo(List<Metric> metrics, MetricsSource source) {
+    source.tls().ifPresent(now -> add(metrics, source, now));
   }
 
-  private static void add(List<Metric> metrics, MetricsSource figures, TlsStats now) {
+  private static void add(List<Metric> metrics, MetricsSource source, TlsStats now) {
     metrics.add(
         new Metric(
             "quorate_tls_certificate_expiry_seconds",
@@ -26,7 +26,7 @@ final class TlsMetrics {
                 + " has.",
             "seconds",
             Map.of(),
-            () -> figures.tls().map(TlsStats::expirySeconds).orElse(Double.NaN)));
+            () -> source.tls().map(TlsStats::expirySeconds).orElse(Double.NaN)));
     metrics.add(
         new Metric(
             "quorate_tls_reloads_total",
@@ -34,7 +34,7 @@ final class TlsMetrics {
             "Times that replaced certificates were read and put to use.",
             "",
             Map.of(),
-            () -> figures.tls().map(TlsStats::reloads).orElse(0L)));
+            () -> source.tls().map(TlsStats::reloads).orElse(0L)));
     for (String port : new TreeMap<>(now.refusals()).keySet()) {
       metrics.add(
           new Metric(
@@ -43,7 +43,7 @@ final class TlsMetrics {
               "Connections and calls refused for their certificates, or for having none, by port.",
               "",
               Map.of("port", port),
-              () -> figures.tls().map(TlsStats::refusals).map(all -> all.get(port)).orElse(0L)));
+              () -> source.tls().map(TlsStats::refusals).map(all -> all.get(port)).orElse(0L)));
     }
   }
 }

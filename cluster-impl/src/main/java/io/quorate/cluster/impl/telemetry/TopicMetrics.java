@@ -12,16 +12,16 @@ import java.util.function.DoubleSupplier;
 
 /** Defines the figures of topics. */
 final class TopicMetrics {
-  private final TopicStats figures;
+  private final TopicStats source;
   private final List<Metric> metrics;
 
-  private TopicMetrics(TopicStats figures, List<Metric> metrics) {
-    this.figures = figures;
+  private TopicMetrics(TopicStats source, List<Metric> metrics) {
+    this.source = source;
     this.metrics = metrics;
   }
 
-  static void addTo(List<Metric> metrics, TopicStats figures) {
-    TopicMetrics all = new TopicMetrics(figures, metrics);
+  static void addTo(List<Metric> metrics, TopicStats source) {
+    TopicMetrics all = new TopicMetrics(source, metrics);
     all.counts("published", Count.PUBLISHED, "Messages published on this node.");
     all.counts(
         "broadcast",
@@ -37,54 +37,54 @@ final class TopicMetrics {
   }
 
   private void counts(String name, Count what, String help) {
-    for (String topic : figures.counted()) {
-      counter(name, help, Map.of("topic", topic), () -> figures.count(topic, what));
+    for (String topic : source.counted()) {
+      counter(name, help, Map.of("topic", topic), () -> source.count(topic, what));
     }
   }
 
   private void gauges() {
-    gauge("subs", "Subscriptions of nodes and durable ones.", Map.of(), figures::subscriptions);
+    gauge("subs", "Subscriptions of nodes and durable ones.", Map.of(), source::subscriptions);
     gauge(
         "held_publishers",
         "Publishers on this node that wait for a window.",
         Map.of(),
-        figures::held);
+        source::held);
     gauge(
         "stalled_subscriptions",
         "Subscriptions of this node that do not get past a message.",
         Map.of(),
-        figures::stalled);
-    for (String topic : figures.topics()) {
+        source::stalled);
+    for (String topic : source.topics()) {
       Map<String, String> labels = Map.of("topic", topic);
-      gauge("seq", "The number of the topic's last message.", labels, () -> figures.seq(topic));
-      gauge("ack_seq", "The lowest position of all readers.", labels, () -> figures.ack(topic));
+      gauge("seq", "The number of the topic's last message.", labels, () -> source.seq(topic));
+      gauge("ack_seq", "The lowest position of all readers.", labels, () -> source.ack(topic));
       gauge(
           "lag",
           "Messages that some reader has not acknowledged.",
           labels,
-          () -> figures.seq(topic) - figures.ack(topic));
+          () -> source.seq(topic) - source.ack(topic));
     }
   }
 
   private void nodes() {
-    for (String topic : figures.topics()) {
-      for (String node : figures.nodes(topic)) {
+    for (String topic : source.topics()) {
+      for (String node : source.nodes(topic)) {
         Map<String, String> labels = Map.of("topic", topic, "node", node);
         counter(
             "acks_per_node",
             "Messages that the node acknowledged, as far as this node was told.",
             labels,
-            () -> figures.acksOfNode(topic, node));
+            () -> source.acksOfNode(topic, node));
         gauge(
             "ack_seq_per_node",
             "The lowest position of the node's subscriptions.",
             labels,
-            () -> figures.ackOfNode(topic, node));
+            () -> source.ackOfNode(topic, node));
         gauge(
             "lag_per_node",
             "Messages that the node has not acknowledged.",
             labels,
-            () -> figures.seq(topic) - figures.ackOfNode(topic, node));
+            () -> source.seq(topic) - source.ackOfNode(topic, node));
       }
     }
   }

@@ -16,28 +16,28 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Numbers that tell a registered subscriber, and each of its cursors, from what was registered
- * under the same name before. What is older than the numbers has 0. Changed on the apply thread,
- * read from any.
+ * Numbers that distinguish a subscriber, and each of its cursors, from earlier registrations of the
+ * same name. Registrations from before numbering began have 0. Changed on the apply thread, read
+ * from any.
  */
 final class Registrations {
   private volatile SortedMap<Subscriber, Long> subscribers = Collections.emptySortedMap();
-  private boolean noted;
+  private boolean enabled;
   private long last;
 
   /** Whether numbers are given: from the feature level on that has them in snapshots. */
-  boolean isNoted() {
-    return noted;
+  boolean isEnabled() {
+    return enabled;
   }
 
   /** Begins to give them. */
-  void note() {
-    noted = true;
+  void enable() {
+    enabled = true;
   }
 
   /** A number that no other registration has. */
   long next() {
-    return noted ? ++last : 0;
+    return enabled ? ++last : 0;
   }
 
   /** That of a subscriber. */
@@ -51,7 +51,7 @@ final class Registrations {
     changed.keySet().retainAll(next);
     Set<Subscriber> known = new HashSet<>(before);
     for (Subscriber subscriber : next) {
-      if (noted && !known.contains(subscriber)) {
+      if (enabled && !known.contains(subscriber)) {
         changed.put(subscriber, next());
       }
     }
@@ -61,7 +61,7 @@ final class Registrations {
   /** A copy that does not change. */
   Registrations copy() {
     Registrations copy = new Registrations();
-    copy.noted = noted;
+    copy.enabled = enabled;
     copy.last = last;
     copy.subscribers = subscribers;
     return copy;
@@ -78,11 +78,11 @@ final class Registrations {
   }
 
   /** Replaces all, at once, by what was saved, if it was noted. */
-  void load(DataInput in, boolean wasNoted) throws IOException {
-    noted = wasNoted;
-    last = wasNoted ? in.readLong() : 0;
+  void load(DataInput in, boolean wasEnabled) throws IOException {
+    enabled = wasEnabled;
+    last = wasEnabled ? in.readLong() : 0;
     SortedMap<Subscriber, Long> loaded = new TreeMap<>();
-    int count = wasNoted ? in.readInt() : 0;
+    int count = wasEnabled ? in.readInt() : 0;
     for (int i = 0; i < count; i++) {
       loaded.put(Subscriber.load(in), in.readLong());
     }

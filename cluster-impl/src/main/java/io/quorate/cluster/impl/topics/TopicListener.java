@@ -4,33 +4,33 @@
  */
 package io.quorate.cluster.impl.topics;
 
-/** Hears what changes in the topics of this node; called on the apply thread, must be quick. */
+/** Notified of changes to this node's topics; called on the apply thread, must be quick. */
 public interface TopicListener {
   /** Nobody listens. */
   TopicListener NONE =
       new TopicListener() {
         @Override
-        public void entry(long index) {}
+        public void onEntry(long index) {}
 
         @Override
-        public void born(Topic topic) {}
+        public void onCreated(Topic topic) {}
 
         @Override
-        public void appended(Topic topic) {}
+        public void onAppended(Topic topic) {}
 
         @Override
-        public void subscriptionsChanged() {}
+        public void onSubscriptionsChanged() {}
       };
 
-  /** This entry has messages, each of which is told next; may be told more than once. */
-  void entry(long index);
+  /** This entry has messages, each of which is reported next; may be called more than once. */
+  void onEntry(long index);
 
-  /** There is a new topic; its first message is told next. */
-  void born(Topic topic);
+  /** There is a new topic; its first message is reported next. */
+  void onCreated(Topic topic);
 
   /** A topic has a message more. */
-  void appended(Topic topic);
+  void onAppended(Topic topic);
 
   /** Cursors were registered or removed, or all was loaded from a snapshot. */
-  void subscriptionsChanged();
+  void onSubscriptionsChanged();
 }

@@ -10,7 +10,7 @@ import java.io.DataOutput;
 import java.io.IOException;
 
 /**
- * A registered wish for topics.
+ * A subscriber's registration for the topics that match a pattern.
  *
  * @param subscriber whose it is
  * @param pattern which topics

@@ -10,8 +10,8 @@ import java.util.List;
 
 /** All topics as captured for a snapshot, and the versions of their section. */
 public final class TopicTableImage {
-  static final int WITHOUT_SIGHTS = 1;
-  static final int WITH_SIGHTS = 2;
+  static final int WITHOUT_LAST_SEEN = 1;
+  static final int WITH_LAST_SEEN = 2;
   static final int WITH_REGISTRATIONS = 3;
   static final int WITH_PAUSES = 4;
 
@@ -42,10 +42,10 @@ public final class TopicTableImage {
 
   /** The version of the section that it is written in. */
   public int version() {
-    if (registrations.isNoted()) {
+    if (registrations.isEnabled()) {
       return paused.subscribers().isEmpty() ? WITH_REGISTRATIONS : WITH_PAUSES;
     }
-    return seen.isWatching() ? WITH_SIGHTS : WITHOUT_SIGHTS;
+    return seen.isWatching() ? WITH_LAST_SEEN : WITHOUT_LAST_SEEN;
   }
 
   /** Writes all of it. */
@@ -58,9 +58,9 @@ public final class TopicTableImage {
     }
     out.writeInt(topics.size());
     for (TopicImage topic : topics) {
-      topic.save(out, registrations.isNoted());
+      topic.save(out, registrations.isEnabled());
     }
-    if (version() >= WITH_SIGHTS) {
+    if (version() >= WITH_LAST_SEEN) {
       seen.save(out);
     }
     if (version() >= WITH_REGISTRATIONS) {

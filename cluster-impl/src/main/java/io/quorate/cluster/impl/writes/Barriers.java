@@ -6,6 +6,7 @@ package io.quorate.cluster.impl.writes;
 
 import io.quorate.cluster.impl.consensus.Peer;
 import io.quorate.cluster.impl.rpc.CallKind;
+import io.quorate.cluster.impl.rpc.CurrentRoute;
 import io.quorate.cluster.impl.rpc.Links;
 import io.quorate.cluster.impl.rpc.Route;
 import java.nio.ByteBuffer;
@@ -22,11 +23,13 @@ import java.util.function.Supplier;
 public final class Barriers {
   private final Supplier<CompletableFuture<Long>> local;
   private final Links links;
+  private final CurrentRoute route;
   private final AtomicLong numbers = new AtomicLong();
   private final Map<Long, CompletableFuture<Long>> asked = new ConcurrentHashMap<>();
 
   /** Barriers that are the local leader's when this node leads, else asked for over the links. */
-  public Barriers(Supplier<CompletableFuture<Long>> local, Links links) {
+  public Barriers(Supplier<CompletableFuture<Long>> local, Links links, CurrentRoute route) {
+    this.route = route;
     this.local = local;
     this.links = links;
   }
@@ -35,8 +38,8 @@ public final class Barriers {
    * Completes with an index such that whatever was committed before this call is at or below it.
    * Fails when the leader could not prove that it leads; trying again is safe.
    */
-  public CompletableFuture<Long> barrier(Route route) {
-    return switch (route) {
+  public CompletableFuture<Long> barrier() {
+    return switch (route.get()) {
       case Route.Local here -> local.get();
       case Route.Remote there -> ask(there.leader());
       case Route.Nowhere nowhere ->

@@ -12,17 +12,14 @@ import io.quorate.cluster.impl.state.OutcomeSinks;
 import io.quorate.cluster.impl.state.SystemCommand;
 import io.quorate.cluster.impl.state.sessions.SessionTable;
 import io.quorate.cluster.impl.telemetry.NodeCounters;
+import io.quorate.cluster.impl.threads.Futures;
 import java.time.InstantSource;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -44,12 +41,11 @@ public final class Batcher {
   private final Executor thread;
   private final NodeCounters counters;
   private final IdleListener idle;
-  private final CompletionGate handOut;
+  private final CompletionGate gate;
   private final ReentrantLock lock = new ReentrantLock();
   private final ArrayDeque<QueuedCommand> queue = new ArrayDeque<>();
-  private final Map<Long, CompletableFuture<Outcome>> system = new ConcurrentHashMap<>();
+  private final PendingSystemCommands system = new PendingSystemCommands();
   private final LogFrameWriter writer = new LogFrameWriter();
-  private final SessionHandle systemSession = new SystemSession();
   private List<CompletableFuture<Long>> barriers = new ArrayList<>();
   private long queuedBytes;
   private int inFlight;
@@ -75,41 +71,31 @@ public final class Batcher {
       Executor thread,
       NodeCounters counters,
       IdleListener idle,
-      CompletionGate handOut) {
+      CompletionGate gate) {
     this.settings = settings;
     this.submit = submit;
     this.clock = clock;
     this.thread = thread;
     this.counters = counters;
     this.idle = idle;
-    this.handOut = handOut;
-    handOut.onEnd(this::pump);
-    sinks.add(SessionTable.NONE, this::systemApplied);
+    this.gate = gate;
+    gate.onEnd(this::flush);
+    sinks.add(SessionTable.NONE, system);
   }
 
-  void offer(List<QueuedCommand> commands) {
+  void offer(List<? extends QueuedCommand> commands) {
     lock.lock();
     try {
       commands.forEach(this::enqueue);
     } finally {
       lock.unlock();
     }
-    pump();
-  }
-
-  void offer(QueuedCommand command) {
-    lock.lock();
-    try {
-      enqueue(command);
-    } finally {
-      lock.unlock();
-    }
-    pump();
+    flush();
   }
 
   private void enqueue(QueuedCommand command) {
     queue.add(command);
-    queuedBytes += command.payload().length;
+    queuedBytes += command.payload.length;
   }
 
   /**
@@ -124,40 +110,20 @@ public final class Batcher {
     } finally {
       lock.unlock();
     }
-    pump();
+    flush();
     return barrier;
   }
 
   /** Runs one of the product's own commands. */
-  public CompletableFuture<Outcome> system(SystemCommand command) {
-    long id = ThreadLocalRandom.current().nextLong(1, Long.MAX_VALUE);
+  public CompletableFuture<Outcome> submitSystem(SystemCommand command) {
     CompletableFuture<Outcome> outcome = new CompletableFuture<>();
-    system.put(id, outcome);
-    outcome.whenComplete((done, failure) -> system.remove(id));
-    offer(
-        new QueuedCommand(
-            systemSession,
-            id,
-            command.key(),
-            null,
-            null,
-            command.encode(),
-            new SystemTicket(outcome)));
+    offer(List.of(system.add(command, outcome)));
     return outcome;
   }
 
-  private void systemApplied(long index, long firstSequence, Outcome[] outcomes) {
-    for (int i = 0; i < outcomes.length; i++) {
-      CompletableFuture<Outcome> waiting = system.get(firstSequence + i);
-      if (waiting != null) {
-        waiting.complete(outcomes[i]);
-      }
-    }
-  }
-
   /** Sends as long as there is something to send and room for it; one thread at a time. */
-  private void pump() {
-    for (Batch batch = next(); batch != null; batch = next()) {
+  private void flush() {
+    for (Batch batch = nextBatch(); batch != null; batch = nextBatch()) {
       send(batch);
       lock.lock();
       try {
@@ -168,10 +134,10 @@ public final class Batcher {
     }
   }
 
-  private @Nullable Batch next() {
+  private @Nullable Batch nextBatch() {
     lock.lock();
     try {
-      if (sending || (queue.isEmpty() && barriers.isEmpty()) || !mayLeave()) {
+      if (sending || (queue.isEmpty() && barriers.isEmpty()) || !maySend()) {
         return null;
       }
       List<CompletableFuture<Long>> covered = barriers;
@@ -188,11 +154,11 @@ public final class Batcher {
     }
   }
 
-  private boolean mayLeave() {
+  private boolean maySend() {
     if (queue.size() >= settings.maxCommands() || queuedBytes >= settings.maxBytes()) {
       return inFlight < settings.inFlight();
     }
-    return inFlight == 0 && !handOut.holdsBack();
+    return inFlight == 0 && !gate.holdsBack();
   }
 
   private List<QueuedCommand> take() {
@@ -200,32 +166,21 @@ public final class Batcher {
     writer.begin(clock.millis());
     while (taken.size() < settings.maxCommands() && !queue.isEmpty()) {
       QueuedCommand command = queue.element();
-      int size = writer.sizeWith(command.key(), command.caller(), command.payload().length);
+      int size = writer.sizeWith(command.key, command.caller, command.payload.length);
       if (size > settings.maxBytes() && !taken.isEmpty()) {
         break;
       }
       queue.remove();
-      queuedBytes -= command.payload().length;
-      if (command.ticket().claim()) {
-        write(command);
+      queuedBytes -= command.payload.length;
+      if (command.claim()) {
+        command.writeTo(writer);
         if (settings.everyCommandTwice()) {
-          write(command);
+          command.writeTo(writer);
         }
         taken.add(command);
       }
     }
     return taken;
-  }
-
-  private void write(QueuedCommand command) {
-    writer.command(
-        command.session().id(),
-        command.sequence(),
-        command.session().acknowledgedBelow(),
-        command.key(),
-        command.caller(),
-        command.trace(),
-        command.payload());
   }
 
   private void send(Batch batch) {
@@ -235,7 +190,7 @@ public final class Batcher {
         .apply(batch.frame())
         .whenComplete(
             (index, failure) -> {
-              returned();
+              onBatchDone();
               if (failure == null) {
                 batch.barriers().forEach(barrier -> barrier.complete(index));
               } else {
@@ -244,7 +199,7 @@ public final class Batcher {
             });
   }
 
-  private void returned() {
+  private void onBatchDone() {
     boolean more;
     boolean none;
     lock.lock();
@@ -260,7 +215,7 @@ public final class Batcher {
     }
     if (more) {
       try {
-        thread.execute(this::pump);
+        thread.execute(this::flush);
       } catch (RejectedExecutionException e) {
         failQueued(Code.CLOSED, "the node is closing");
       }
@@ -268,16 +223,13 @@ public final class Batcher {
   }
 
   private static void failed(Batch batch, Throwable thrown) {
-    Throwable cause =
-        thrown instanceof CompletionException && thrown.getCause() != null
-            ? thrown.getCause()
-            : thrown;
+    Throwable cause = Futures.cause(thrown);
     SubmitException failure = cause instanceof SubmitException known ? known : null;
     Code code = failure == null ? Code.LEADER_LOST : failure.code();
     boolean maybe = failure == null || failure.maybeAppended();
     String message = String.valueOf(cause.getMessage());
     for (QueuedCommand command : batch.commands()) {
-      command.ticket().failed(code, message, maybe);
+      command.failed(code, message, maybe);
     }
     batch.barriers().forEach(barrier -> barrier.completeExceptionally(cause));
   }
@@ -296,32 +248,8 @@ public final class Batcher {
     } finally {
       lock.unlock();
     }
-    commands.forEach(command -> command.ticket().failed(code, message, false));
+    commands.forEach(command -> command.failed(code, message, false));
     IllegalStateException failure = new IllegalStateException(message);
     waiting.forEach(barrier -> barrier.completeExceptionally(failure));
-  }
-
-  private static final class SystemSession implements SessionHandle {
-    @Override
-    public long id() {
-      return SessionTable.NONE;
-    }
-
-    @Override
-    public long acknowledgedBelow() {
-      return 0;
-    }
-  }
-
-  private record SystemTicket(CompletableFuture<Outcome> outcome) implements BatchCallback {
-    @Override
-    public boolean claim() {
-      return !outcome.isDone();
-    }
-
-    @Override
-    public void failed(Code code, String message, boolean maybe) {
-      outcome.completeExceptionally(new IllegalStateException(code + ": " + message));
-    }
   }
 }

@@ -22,14 +22,13 @@ import org.slf4j.LoggerFactory;
  * This node's session in the replicated state: opened through the log when first needed, and again
  * when it has expired. Opened by one thread, the scheduler's; read from any.
  */
-final class ClientSession implements SessionHandle {
+final class ClientSession {
   private static final Logger LOG = LoggerFactory.getLogger(ClientSession.class);
   private static final long NONE = 0;
 
   private final WriteSettings settings;
   private final Batcher batcher;
   private final Links links;
-  private final WriteWindow window;
   private final OutcomeSinks sinks;
   private final OutcomeSink sink;
   private final Runnable listener;
@@ -40,27 +39,19 @@ final class ClientSession implements SessionHandle {
       WriteSettings settings,
       Batcher batcher,
       Links links,
-      WriteWindow window,
       OutcomeSinks sinks,
       OutcomeSink sink,
       Runnable listener) {
     this.settings = settings;
     this.batcher = batcher;
     this.links = links;
-    this.window = window;
     this.sinks = sinks;
     this.sink = sink;
     this.listener = listener;
   }
 
-  @Override
-  public long id() {
+  long id() {
     return id;
-  }
-
-  @Override
-  public long acknowledgedBelow() {
-    return window.lowest();
   }
 
   /** Whether there is a session. */
@@ -78,7 +69,7 @@ final class ClientSession implements SessionHandle {
         new SystemCommand.OpenSession(settings.nodeId(), settings.sessionTimeout().toMillis());
     CompletableFuture<Long> opened =
         switch (route) {
-          case Route.Local local -> batcher.system(command).thenApply(ClientSession::id);
+          case Route.Local local -> batcher.submitSystem(command).thenApply(ClientSession::id);
           case Route.Remote remote ->
               links
                   .call(remote.leader(), CallKind.OPEN_SESSION, command.encode())

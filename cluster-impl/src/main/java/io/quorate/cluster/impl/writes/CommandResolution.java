@@ -12,8 +12,8 @@ import io.quorate.cluster.impl.telemetry.NodeCounters;
 import java.util.List;
 
 /**
- * Decides what becomes of a command when something is heard of it: it ends, or waits for another
- * attempt. Runs under the origin's lock; callers' stages are completed later, by what is added to
+ * Decides what becomes of a command when an attempt has a result: it ends, or waits for another
+ * attempt. Runs under the client's lock; callers' stages are completed later, by what is added to
  * {@code ended}.
  */
 final class CommandResolution {
@@ -30,8 +30,49 @@ final class CommandResolution {
     this.counters = counters;
   }
 
-  /** It was applied. */
-  void applied(PendingCommand command, Applied applied, List<Runnable> ended) {
+  /** Counts an attempt that is about to leave; false if it is no longer needed. */
+  boolean claim(SendAttempt attempt) {
+    PendingCommand command = attempt.command;
+    if (!attempt.isCurrent() || command.routeEpoch != attempt.routeEpoch) {
+      return false;
+    }
+    if (command.future.isCancelled()) {
+      end(command);
+      return false;
+    }
+    if (command.attempts++ > 0) {
+      counters.resent();
+    }
+    return true;
+  }
+
+  /** The leader's answers to a call, in the order of its attempts. */
+  void answered(List<SendAttempt> sent, WriteReply.Answer[] answers, List<Runnable> ended) {
+    for (int i = 0; i < answers.length; i++) {
+      SendAttempt attempt = sent.get(i);
+      switch (answers[i]) {
+        case WriteReply.Done done -> {
+          if (attempt.isCurrent()) {
+            applied(attempt.command, done.applied(), ended);
+          }
+        }
+        case WriteReply.Failed no ->
+            attemptFailed(attempt, no.code(), no.message(), !no.maybe(), ended);
+      }
+    }
+  }
+
+  /** Outcomes from this node's own state machine. */
+  void applied(long index, long firstSequence, Outcome[] outcomes, List<Runnable> ended) {
+    for (int i = 0; i < outcomes.length; i++) {
+      PendingCommand command = window.get(firstSequence + i);
+      if (command != null) {
+        applied(command, new Applied(index, outcomes[i]), ended);
+      }
+    }
+  }
+
+  private void applied(PendingCommand command, Applied applied, List<Runnable> ended) {
     if (applied.outcome() instanceof Outcome.Refused refused) {
       refused(command, refused, ended);
       return;
@@ -48,7 +89,7 @@ final class CommandResolution {
     boolean never = command.attempts <= 1;
     if (expired) {
       session.expired(command.session);
-      if (never && numberedAgain(command)) {
+      if (never && renumber(command)) {
         return;
       }
     }
@@ -59,7 +100,7 @@ final class CommandResolution {
   }
 
   /** Begins it again, as a new command, in the session to come. */
-  private boolean numberedAgain(PendingCommand command) {
+  private boolean renumber(PendingCommand command) {
     window.remove(command);
     command.attempts = 0;
     if (!window.add(command)) {
@@ -85,8 +126,8 @@ final class CommandResolution {
    */
   void attemptFailed(
       SendAttempt attempt, Code code, String message, boolean takeBack, List<Runnable> ended) {
-    PendingCommand command = attempt.command();
-    if (!attempt.isCurrent() || command.queued || command.routeEpoch != attempt.epoch()) {
+    PendingCommand command = attempt.command;
+    if (!attempt.isCurrent() || command.queued || command.routeEpoch != attempt.routeEpoch) {
       return;
     }
     if (takeBack) {
@@ -94,21 +135,38 @@ final class CommandResolution {
     }
     command.lastRefusal = code;
     command.lastMessage = message;
-    if (isHopeless(code) && command.attempts == 0) {
+    if (isPermanent(code) && command.attempts == 0) {
       fail(command, code, message, ended);
     } else {
       unsent.add(command);
     }
   }
 
-  private static boolean isHopeless(Code code) {
+  private static boolean isPermanent(Code code) {
     return code == Code.UNKNOWN_OPERATION
         || code == Code.VERSION_MISMATCH
         || code == Code.STORAGE_FULL;
   }
 
-  /** Its time is over; what it fails with is what is true of it. */
-  void timedOut(PendingCommand command, List<Runnable> ended) {
+  /** Ends the commands whose deadline has passed, and those cancelled before they were sent. */
+  void expire(long nowNanos, List<Runnable> ended) {
+    for (PendingCommand command : window.all()) {
+      if (command.deadlineNanos - nowNanos <= 0) {
+        timedOut(command, ended);
+      } else if (command.future.isCancelled() && command.queued) {
+        end(command);
+      }
+    }
+    unsent.dropDone();
+  }
+
+  /** Ends all commands, because the node closes. */
+  void failAll(List<Runnable> ended) {
+    window.all().forEach(command -> fail(command, Code.CLOSED, "the node is closing", ended));
+    unsent.dropDone();
+  }
+
+  private void timedOut(PendingCommand command, List<Runnable> ended) {
     if (command.attempts > 0) {
       fail(command, Code.TIMEOUT, "no answer before the deadline", ended);
     } else {
@@ -116,14 +174,13 @@ final class CommandResolution {
     }
   }
 
-  void fail(PendingCommand command, Code code, String message, List<Runnable> ended) {
+  private void fail(PendingCommand command, Code code, String message, List<Runnable> ended) {
     end(command);
     ClusterException failure = command.failure(code, message);
     ended.add(() -> command.future.completeExceptionally(failure));
   }
 
-  /** It needs nothing more. */
-  void end(PendingCommand command) {
+  private void end(PendingCommand command) {
     command.done = true;
     window.remove(command);
   }

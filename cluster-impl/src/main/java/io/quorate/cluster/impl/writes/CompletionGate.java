@@ -14,11 +14,10 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * The handing out of outcomes to callers. Who has one often calls again at once. Without regard to
- * that, callers fall into two halves, one of which is on its way while the other is told, and every
- * entry and every call is half as large as it could be. So what is about to leave waits until all
- * have been told and had their turn to call again; that costs those who call nothing, as they would
- * wait for the entry in flight otherwise.
+ * Holds the next batch back while callers are being completed. A caller often calls again at once.
+ * Without the gate, callers split into two halves, one in flight while the other is completed, and
+ * every batch is half as large as it could be. The wait costs callers nothing: they would wait for
+ * the entry in flight otherwise.
  *
  * <p>It waits for a bounded time, as a caller's continuation may block. Safe for use from any
  * thread.
@@ -63,7 +62,7 @@ public final class CompletionGate {
     }
     if (planned.compareAndSet(false, true)) {
       try {
-        scheduler.schedule(this::patienceIsOver, PATIENCE.toMillis(), TimeUnit.MILLISECONDS);
+        scheduler.schedule(this::onTimeout, PATIENCE.toMillis(), TimeUnit.MILLISECONDS);
       } catch (RejectedExecutionException e) {
         return false;
       }
@@ -71,7 +70,7 @@ public final class CompletionGate {
     return true;
   }
 
-  private void patienceIsOver() {
+  private void onTimeout() {
     planned.set(false);
     release();
   }

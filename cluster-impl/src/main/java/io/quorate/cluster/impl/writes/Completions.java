@@ -33,7 +33,7 @@ public final class Completions {
   }
 
   private final Executor threads;
-  private final CompletionGate handOut;
+  private final CompletionGate gate;
   private final ScheduledExecutorService scheduler;
   private final Queue<Runnable> queue = new ConcurrentLinkedQueue<>();
   private final AtomicReference<@Nullable Server> serving = new AtomicReference<>();
@@ -44,9 +44,9 @@ public final class Completions {
    *
    * @param scheduler looks after them while some wait
    */
-  public Completions(Executor threads, CompletionGate handOut, ScheduledExecutorService scheduler) {
+  public Completions(Executor threads, CompletionGate gate, ScheduledExecutorService scheduler) {
     this.threads = threads;
-    this.handOut = handOut;
+    this.gate = gate;
     this.scheduler = scheduler;
   }
 
@@ -59,9 +59,9 @@ public final class Completions {
   /** Runs completions soon; what their callers send next is gathered. */
   public void addAll(List<Runnable> completions) {
     if (completions.size() > 1) {
-      handOut.begin();
+      gate.begin();
       queue.addAll(completions);
-      queue.add(this::allTold);
+      queue.add(this::openGate);
     } else {
       queue.addAll(completions);
     }
@@ -69,9 +69,9 @@ public final class Completions {
   }
 
   @SuppressWarnings("ThreadPriorityCheck") // virtual threads take turns in order of waking up
-  private void allTold() {
+  private void openGate() {
     Thread.yield();
-    handOut.end();
+    gate.end();
   }
 
   private void wake() {

@@ -5,6 +5,7 @@
 package io.quorate.cluster.impl.writes;
 
 import io.quorate.cluster.ClusterException.Code;
+import io.quorate.cluster.impl.format.LogFrameReader;
 import io.quorate.cluster.impl.format.Outcome;
 import io.quorate.cluster.impl.state.OutcomeSink;
 import io.quorate.cluster.impl.state.OutcomeSinks;
@@ -61,17 +62,31 @@ final class ForwardedRun implements OutcomeSink {
     return --open == 0;
   }
 
-  /** One command of a run, as the batcher knows it. */
-  record Place(ForwardedRun run, long sequence) implements BatchCallback {
-    @Override
-    public boolean claim() {
-      return true;
-    }
+  /** The command of this run at which the reader stands. */
+  QueuedCommand command(LogFrameReader reader) {
+    long acknowledged = reader.acknowledgedBelow();
+    return new QueuedCommand(
+        session,
+        reader.sequence(),
+        reader.key(),
+        reader.caller(),
+        reader.trace(),
+        reader.payload()) {
+      @Override
+      long acknowledgedBelow() {
+        return acknowledged;
+      }
 
-    @Override
-    public void failed(Code code, String message, boolean maybe) {
-      run.answered(sequence, new WriteReply.Failed(code, message, maybe));
-      run.call.finishIfDone();
-    }
+      @Override
+      boolean claim() {
+        return true;
+      }
+
+      @Override
+      void failed(Code code, String message, boolean maybeAppended) {
+        answered(sequence, new WriteReply.Failed(code, message, maybeAppended));
+        call.finishIfDone();
+      }
+    };
   }
 }

@@ -6,7 +6,10 @@ package io.quorate.cluster.impl.writes;
 
 import io.quorate.cluster.impl.format.LogFrameReader;
 import io.quorate.cluster.impl.format.OperationKey;
+import io.quorate.cluster.impl.format.Outcome;
 import io.quorate.cluster.impl.state.OutcomeSinks;
+import io.quorate.cluster.impl.state.SystemCommand;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -41,11 +44,10 @@ public final class ForwardedWrites {
     List<QueuedCommand> commands = new ArrayList<>();
     List<ForwardedRun> runs = new ArrayList<>();
     while (reader.nextRun()) {
-      RemoteSession session = new RemoteSession(reader.session(), reader.acknowledgedBelow());
       ForwardedRun run =
-          new ForwardedRun(call, sinks, session.id(), reader.firstSequence(), reader.count());
+          new ForwardedRun(call, sinks, reader.session(), reader.firstSequence(), reader.count());
       while (reader.nextCommand()) {
-        commands.add(command(session, reader, run));
+        commands.add(run.command(reader));
       }
       runs.add(run);
     }
@@ -55,25 +57,13 @@ public final class ForwardedWrites {
     return call.answer();
   }
 
-  private static QueuedCommand command(
-      SessionHandle session, LogFrameReader reader, ForwardedRun run) {
-    return new QueuedCommand(
-        session,
-        reader.sequence(),
-        reader.key(),
-        reader.caller(),
-        reader.trace(),
-        reader.payload(),
-        new ForwardedRun.Place(run, reader.sequence()));
-  }
-
   private List<QueuedCommand> admitted(List<QueuedCommand> commands) {
     Map<OperationKey, Optional<WriteRefusal>> refusals = new HashMap<>();
     List<QueuedCommand> admitted = new ArrayList<>(commands.size());
     for (QueuedCommand command : commands) {
-      Optional<WriteRefusal> refusal = refusals.computeIfAbsent(command.key(), admission);
+      Optional<WriteRefusal> refusal = refusals.computeIfAbsent(command.key, admission);
       if (refusal.isPresent()) {
-        command.ticket().failed(refusal.get().code(), refusal.get().message(), false);
+        command.failed(refusal.get().code(), refusal.get().message(), false);
       } else {
         admitted.add(command);
       }
@@ -81,5 +71,22 @@ public final class ForwardedWrites {
     return admitted;
   }
 
-  private record RemoteSession(long id, long acknowledgedBelow) implements SessionHandle {}
+  /** Opens a session for another node; completes with its encoded id. */
+  public CompletableFuture<byte[]> openSession(byte[] body) {
+    SystemCommand command;
+    try {
+      command = SystemCommand.decode(new SystemCommand.OpenSession("", 0).key(), body);
+    } catch (IOException e) {
+      return CompletableFuture.failedFuture(e);
+    }
+    return batcher
+        .submitSystem(command)
+        .thenApply(
+            outcome -> {
+              if (outcome instanceof Outcome.Success success) {
+                return success.bytes();
+              }
+              throw new IllegalStateException(String.valueOf(outcome));
+            });
+  }
 }

@@ -9,7 +9,7 @@ import io.quorate.cluster.ClusterException.Code;
 import io.quorate.cluster.NotCommittedException;
 import io.quorate.cluster.OutcomeUnknownException;
 import io.quorate.cluster.impl.format.OperationKey;
-import io.quorate.cluster.impl.format.TraceContext;
+import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
@@ -21,8 +21,7 @@ final class PendingCommand {
   final OperationKey key;
   final byte[] payload;
   final @Nullable String caller;
-  final @Nullable TraceContext trace;
-  final long beganNanos;
+  final long beganNanos = System.nanoTime();
   final long deadlineNanos;
   final CompletableFuture<Applied> future = new CompletableFuture<>();
 
@@ -42,19 +41,11 @@ final class PendingCommand {
   Code lastRefusal = Code.NO_LEADER;
   String lastMessage = "no leader is known";
 
-  PendingCommand(
-      OperationKey key,
-      byte[] payload,
-      @Nullable String caller,
-      @Nullable TraceContext trace,
-      long beganNanos,
-      long deadlineNanos) {
+  PendingCommand(OperationKey key, byte[] payload, @Nullable String caller, Duration timeout) {
     this.key = key;
     this.payload = payload;
     this.caller = caller;
-    this.trace = trace;
-    this.beganNanos = beganNanos;
-    this.deadlineNanos = deadlineNanos;
+    this.deadlineNanos = beganNanos + timeout.toNanos();
   }
 
   /** The failure that is true of it now. */

@@ -4,19 +4,46 @@
  */
 package io.quorate.cluster.impl.writes;
 
+import io.quorate.cluster.ClusterException.Code;
+import java.util.List;
+
 /**
- * One way of a command towards a log: the number it had, and the route. What is heard of an attempt
- * counts only while the command still has that number; a command that was refused with its session
+ * One attempt to get a command of this node into the log, under one sequence and by one route. Its
+ * result counts only while the command still has that sequence: a command whose session has expired
  * gets another.
- *
- * @param command the command
- * @param session the session in which it is numbered
- * @param sequence its number there
- * @param epoch the route, counted
  */
-record SendAttempt(PendingCommand command, long session, long sequence, long epoch) {
-  /** Whether the command waits for what becomes of this attempt. */
+final class SendAttempt extends QueuedCommand {
+  final PendingCommand command;
+  final long routeEpoch;
+  private final WriteClient client;
+  private boolean claimed;
+
+  /** Copies the command's present numbers; under the client's lock. */
+  SendAttempt(PendingCommand command, WriteClient client) {
+    super(command.session, command.sequence, command.key, command.caller, null, command.payload);
+    this.command = command;
+    this.routeEpoch = command.routeEpoch;
+    this.client = client;
+  }
+
+  /** Whether the command waits for the result of this attempt. */
   boolean isCurrent() {
     return !command.done && command.sequence == sequence;
+  }
+
+  @Override
+  long acknowledgedBelow() {
+    return client.acknowledgedBelow();
+  }
+
+  @Override
+  boolean claim() {
+    claimed = client.claim(this);
+    return claimed;
+  }
+
+  @Override
+  void failed(Code code, String message, boolean maybeAppended) {
+    client.attemptsFailed(List.of(this), code, message, claimed && !maybeAppended);
   }
 }

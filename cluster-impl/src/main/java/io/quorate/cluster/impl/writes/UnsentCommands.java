@@ -8,7 +8,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 
-/** Commands that wait for a way to a log, in order. Not safe for use from several threads. */
+/** Commands that wait to be sent, in order. Not safe for use from several threads. */
 final class UnsentCommands {
   private final List<PendingCommand> commands = new ArrayList<>();
 
@@ -36,12 +36,12 @@ final class UnsentCommands {
   }
 
   /** Takes the first ones for an attempt each, bounded in number and bytes, but at least one. */
-  List<SendAttempt> take(int most, long mostBytes, long session, long epoch) {
+  List<SendAttempt> take(int most, long mostBytes, long session, long epoch, WriteClient client) {
     List<SendAttempt> taken = new ArrayList<>(Math.min(most, commands.size()));
     long bytes = 0;
-    int looked = 0;
-    for (; looked < commands.size() && taken.size() < most; looked++) {
-      PendingCommand command = commands.get(looked);
+    int next = 0;
+    for (; next < commands.size() && taken.size() < most; next++) {
+      PendingCommand command = commands.get(next);
       if (command.done) {
         continue;
       }
@@ -55,9 +55,9 @@ final class UnsentCommands {
         // One that may be in the log under an older session must never get another number.
         command.session = session;
       }
-      taken.add(new SendAttempt(command, command.session, command.sequence, epoch));
+      taken.add(new SendAttempt(command, client));
     }
-    commands.subList(0, looked).clear();
+    commands.subList(0, next).clear();
     return taken;
   }
 }

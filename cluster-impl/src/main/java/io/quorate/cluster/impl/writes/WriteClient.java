@@ -6,20 +6,22 @@ package io.quorate.cluster.impl.writes;
 
 import io.quorate.cluster.ClusterException.Code;
 import io.quorate.cluster.NotCommittedException;
+import io.quorate.cluster.impl.format.OperationKey;
 import io.quorate.cluster.impl.format.Outcome;
 import io.quorate.cluster.impl.rpc.Links;
 import io.quorate.cluster.impl.rpc.Route;
 import io.quorate.cluster.impl.state.OutcomeSinks;
 import io.quorate.cluster.impl.telemetry.NodeCounters;
+import io.quorate.cluster.impl.threads.DelayedTask;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * This node's commands from acceptance to outcome: numbers them within the node's session, sends
@@ -32,92 +34,86 @@ public final class WriteClient {
   private static final Duration RETRY = Duration.ofMillis(20);
   private static final Duration SWEEP = Duration.ofMillis(50);
 
-  private final WriteSettings settings;
   private final ClientSession session;
-  private final LocalPath local;
-  private final RemotePath remote;
+  private final Batcher batcher;
+  private final WriteForwarder forwarder;
   private final Completions completions;
   private final ScheduledExecutorService scheduler;
-  private final NodeCounters counters;
   private final ReentrantLock lock = new ReentrantLock();
   private final WriteWindow window;
   private final UnsentCommands unsent = new UnsentCommands();
-  private final CommandResolution endings;
+  private final CommandResolution resolution;
+  private final DelayedTask retry;
+  private final DelayedTask sweep;
   private Route route = new Route.Nowhere();
   private long routeEpoch;
-  private boolean retryPlanned;
-  private boolean sweeping;
+
   private boolean closed;
 
-  /** An origin that sends into the batcher when this node leads, else over the links. */
+  /** A client that sends into the batcher when this node leads, else over the links. */
   public WriteClient(
       WriteSettings settings,
       Batcher batcher,
       Links links,
       OutcomeSinks sinks,
       Completions completions,
-      CompletionGate handOut,
+      CompletionGate gate,
       ScheduledExecutorService scheduler,
       NodeCounters counters) {
-    this.settings = settings;
     this.completions = completions;
     this.scheduler = scheduler;
-    this.counters = counters;
     this.window = new WriteWindow(settings.maxCommands(), settings.maxBytes());
     this.session =
-        new ClientSession(
-            settings, batcher, links, window, sinks, this::applied, this::sessionTried);
-    this.endings = new CommandResolution(window, unsent, session, counters);
-    this.local = new LocalPath(batcher, session, this);
-    this.remote = new RemotePath(settings, links, session, this, handOut);
-    handOut.onEnd(this::pump);
+        new ClientSession(settings, batcher, links, sinks, this::applied, this::sessionTried);
+    this.resolution = new CommandResolution(window, unsent, session, counters);
+    this.batcher = batcher;
+    this.forwarder = new WriteForwarder(settings, links, this, gate);
+    this.retry = new DelayedTask(scheduler, RETRY, this::flush, this::close);
+    this.sweep = new DelayedTask(scheduler, SWEEP, this::sweep, this::close);
+    gate.onEnd(this::flush);
   }
 
-  /** Accepts a command; the stage fails at once when there is no room. */
-  CompletableFuture<Applied> submit(PendingCommand command) {
+  /**
+   * Accepts a command. The future completes away from the apply thread; it fails at once when there
+   * is no room.
+   */
+  public CompletableFuture<Applied> write(
+      OperationKey key, byte[] payload, @Nullable String caller, Duration timeout) {
+    PendingCommand command = new PendingCommand(key, payload, caller, timeout);
     List<SendAttempt> attempts;
-    Route way;
+    Route target;
     lock.lock();
     try {
       if (closed) {
-        return refuse(Code.CLOSED, "the node is closed");
+        return CompletableFuture.failedFuture(
+            NotCommittedException.of(Code.CLOSED, "the node is closed"));
       }
       if (!window.add(command)) {
-        return refuse(
-            Code.QUEUE_FULL,
-            window.count()
-                + " commands of "
-                + window.bytes()
-                + " bytes are on their way from this node; wait for some, or raise"
-                + " quorate.write.queue-commands or quorate.write.queue-bytes");
+        return CompletableFuture.failedFuture(window.full());
       }
       unsent.add(command);
-      planSweep();
-      way = route;
+      sweep.schedule();
+      target = route;
       attempts = take();
     } finally {
       lock.unlock();
     }
-    send(way, attempts);
+    send(target, attempts);
     return command.future;
   }
 
-  private static CompletableFuture<Applied> refuse(Code code, String message) {
-    return CompletableFuture.failedFuture(NotCommittedException.of(code, message));
-  }
-
   /** Sends what waits, if there is a way. */
-  private void pump() {
+  private void flush() {
     List<SendAttempt> attempts;
-    Route way;
+    Route target;
     lock.lock();
     try {
-      way = route;
+      target = route;
       attempts = take();
     } finally {
       lock.unlock();
     }
-    send(way, attempts);
+    send(target, attempts);
   }
 
   /** What may leave now by the present route; under the lock. */
@@ -131,82 +127,39 @@ public final class WriteClient {
       return List.of();
     }
     if (route instanceof Route.Local) {
-      return unsent.take(Integer.MAX_VALUE, Long.MAX_VALUE, session.id(), routeEpoch);
+      return unsent.take(Integer.MAX_VALUE, Long.MAX_VALUE, session.id(), routeEpoch, this);
     }
-    int room = remote.room(waiting, window.count() - waiting);
-    if (room == 0) {
-      return List.of();
-    }
-    List<SendAttempt> attempts =
-        unsent.take(room, settings.maxCallBytes(), session.id(), routeEpoch);
-    if (!attempts.isEmpty()) {
-      remote.taken();
-    }
-    return attempts;
+    return forwarder.take(unsent, window.count() - waiting, session.id(), routeEpoch);
   }
 
-  private void send(Route way, List<SendAttempt> attempts) {
+  private void send(Route target, List<SendAttempt> attempts) {
     if (attempts.isEmpty()) {
       return;
     }
-    switch (way) {
-      case Route.Local here -> local.send(attempts);
-      case Route.Remote there -> remote.send(there.leader(), attempts);
+    switch (target) {
+      case Route.Local here -> batcher.offer(attempts);
+      case Route.Remote there -> forwarder.send(there.leader(), attempts);
       case Route.Nowhere nowhere -> {}
     }
   }
 
   /** Just before an attempt leaves this node or enters the log; false if it is not needed. */
   boolean claim(SendAttempt attempt) {
-    PendingCommand command = attempt.command();
-    lock.lock();
-    try {
-      if (!attempt.isCurrent() || command.routeEpoch != attempt.epoch()) {
-        return false;
-      }
-      if (command.future.isCancelled()) {
-        endings.end(command);
-        return false;
-      }
-      if (command.attempts++ > 0) {
-        counters.resent();
-      }
-      return true;
-    } finally {
-      lock.unlock();
-    }
+    return getLocked(() -> resolution.claim(attempt));
+  }
+
+  long acknowledgedBelow() {
+    return window.lowest();
   }
 
   /** Outcomes from the applying here. */
   void applied(long index, long firstSequence, Outcome[] outcomes) {
-    decide(
-        ended -> {
-          for (int i = 0; i < outcomes.length; i++) {
-            PendingCommand command = window.get(firstSequence + i);
-            if (command != null) {
-              endings.applied(command, new Applied(index, outcomes[i]), ended);
-            }
-          }
-        });
+    resolve(ended -> resolution.applied(index, firstSequence, outcomes, ended));
   }
 
   /** The leader's answers to a call, in the order of its attempts. */
   void answered(List<SendAttempt> sent, WriteReply.Answer[] answers) {
-    decide(
-        ended -> {
-          for (int i = 0; i < answers.length; i++) {
-            SendAttempt attempt = sent.get(i);
-            switch (answers[i]) {
-              case WriteReply.Done done -> {
-                if (attempt.isCurrent()) {
-                  endings.applied(attempt.command(), done.applied(), ended);
-                }
-              }
-              case WriteReply.Failed no ->
-                  endings.attemptFailed(attempt, no.code(), no.message(), !no.maybe(), ended);
-            }
-          }
-        });
+    resolve(ended -> resolution.answered(sent, answers, ended));
   }
 
   /**
@@ -215,23 +168,23 @@ public final class WriteClient {
    * @param takeBack whether it is certain that they reached no log
    */
   void attemptsFailed(List<SendAttempt> attempts, Code code, String message, boolean takeBack) {
-    decide(
+    resolve(
         ended ->
             attempts.forEach(
-                attempt -> endings.attemptFailed(attempt, code, message, takeBack, ended)));
+                attempt -> resolution.attemptFailed(attempt, code, message, takeBack, ended)));
   }
 
   /** Decides on commands under the lock, then has their callers told. */
-  private void decide(Consumer<List<Runnable>> decision) {
+  private void resolve(Consumer<List<Runnable>> decision) {
     List<Runnable> ended = new ArrayList<>();
     lock.lock();
     try {
       int waiting = unsent.size();
       decision.accept(ended);
       if (unsent.size() > waiting) {
-        planRetry();
+        retry.schedule();
       } else if (waiting > 0 && !ended.isEmpty()) {
-        ended.add(this::pump);
+        ended.add(this::flush);
       }
     } finally {
       lock.unlock();
@@ -246,15 +199,14 @@ public final class WriteClient {
     lock.lock();
     try {
       if (epoch == routeEpoch) {
-        remote.ended();
-      }
-      if (retryPlanned) {
-        return;
+        forwarder.callEnded();
       }
     } finally {
       lock.unlock();
     }
-    pump();
+    if (!retry.isScheduled()) {
+      flush();
+    }
   }
 
   /** Leadership is elsewhere now: what was on its way by the old route is sent by the new one. */
@@ -266,7 +218,7 @@ public final class WriteClient {
       }
       route = changed;
       routeEpoch++;
-      remote.reset();
+      forwarder.reset();
       session.routeChanged();
       unsent.replaceBy(window.all());
       if (!(changed instanceof Route.Nowhere) && !session.isOpen()) {
@@ -275,49 +227,20 @@ public final class WriteClient {
     } finally {
       lock.unlock();
     }
-    pump();
+    flush();
   }
 
   /** On the scheduler: the batcher must not be entered under the lock. */
   private void openSession() {
-    Route way = route;
-    schedule(() -> session.open(way), Duration.ZERO);
+    Route target = route;
+    new DelayedTask(scheduler, Duration.ZERO, () -> session.open(target), this::close).schedule();
   }
 
   private void sessionTried() {
-    lock.lock();
-    try {
-      if (!session.isOpen() && !unsent.isEmpty()) {
-        planRetry();
-      }
-    } finally {
-      lock.unlock();
+    if (getLocked(() -> !session.isOpen() && !unsent.isEmpty())) {
+      retry.schedule();
     }
-    pump();
-  }
-
-  private void planRetry() {
-    if (!retryPlanned && !closed) {
-      retryPlanned = true;
-      schedule(this::retry, RETRY);
-    }
-  }
-
-  private void retry() {
-    lock.lock();
-    try {
-      retryPlanned = false;
-    } finally {
-      lock.unlock();
-    }
-    pump();
-  }
-
-  private void planSweep() {
-    if (!sweeping && !closed) {
-      sweeping = true;
-      schedule(this::sweep, SWEEP);
-    }
+    flush();
   }
 
   /** Ends commands whose deadline has passed; runs only while there are commands. */
@@ -326,43 +249,24 @@ public final class WriteClient {
     List<Runnable> ended = new ArrayList<>();
     lock.lock();
     try {
-      for (PendingCommand command : window.all()) {
-        if (command.deadlineNanos - now <= 0) {
-          endings.timedOut(command, ended);
-        } else if (command.future.isCancelled() && command.queued) {
-          endings.end(command);
-        }
-      }
-      unsent.dropDone();
-      sweeping = false;
+      resolution.expire(now, ended);
       if (window.count() > 0) {
-        planSweep();
+        sweep.schedule();
       }
     } finally {
       lock.unlock();
     }
     completions.addAll(ended);
-    pump();
+    flush();
   }
 
-  private void schedule(Runnable task, Duration delay) {
-    try {
-      scheduler.schedule(task, delay.toMillis(), TimeUnit.MILLISECONDS);
-    } catch (RejectedExecutionException e) {
-      close();
-    }
-  }
-
-  /** Ends all that is left, each as what is true of it. */
+  /** Fails all pending commands: as not committed, or as unknown if they were sent. */
   public void close() {
     List<Runnable> ended = new ArrayList<>();
     lock.lock();
     try {
       closed = true;
-      window
-          .all()
-          .forEach(command -> endings.fail(command, Code.CLOSED, "the node is closing", ended));
-      unsent.dropDone();
+      resolution.failAll(ended);
     } finally {
       lock.unlock();
     }
@@ -371,19 +275,18 @@ public final class WriteClient {
 
   /** Commands that are not done. */
   public int pendingCommands() {
-    lock.lock();
-    try {
-      return window.count();
-    } finally {
-      lock.unlock();
-    }
+    return getLocked(window::count);
   }
 
   /** Bytes of the payloads of commands that are not done. */
   public long pendingBytes() {
+    return getLocked(window::bytes);
+  }
+
+  private <T> T getLocked(Supplier<T> value) {
     lock.lock();
     try {
-      return window.bytes();
+      return value.get();
     } finally {
       lock.unlock();
     }

@@ -4,6 +4,8 @@
  */
 package io.quorate.cluster.impl.writes;
 
+import io.quorate.cluster.ClusterException.Code;
+import io.quorate.cluster.NotCommittedException;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -89,5 +91,16 @@ final class WriteWindow {
 
   private int slot(long sequence) {
     return (int) sequence & (ring.length - 1);
+  }
+
+  /** The failure of a command for which there is no room. */
+  NotCommittedException full() {
+    return NotCommittedException.of(
+        Code.QUEUE_FULL,
+        count
+            + " commands of "
+            + bytes
+            + " bytes are on their way from this node; wait for some, or raise"
+            + " quorate.write.queue-commands or quorate.write.queue-bytes");
   }
 }

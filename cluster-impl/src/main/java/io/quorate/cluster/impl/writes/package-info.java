@@ -3,9 +3,10 @@
  * SPDX-License-Identifier: Apache-2.0
  */
 /**
- * The write path: commands gather and leave as batches, on the leader into the log, elsewhere to
- * the leader's batcher; and the barriers that linearizable reads share. Internal; used by the root
- * package.
+ * The write path. {@code WriteClient} numbers and retries the commands of this node, {@code
+ * WriteForwarder} sends them to the leader, where {@code ForwardedWrites} receives them, {@code
+ * Batcher} gathers them into log entries, and {@code Completions} completes the callers. {@code
+ * Barriers} serves linearizable reads. Internal.
  */
 @NullMarked
 package io.quorate.cluster.impl.writes;

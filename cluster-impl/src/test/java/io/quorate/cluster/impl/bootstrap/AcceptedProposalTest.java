@@ -16,25 +16,25 @@ import org.junit.jupiter.api.Test;
 
 class AcceptedProposalTest {
   private static final UUID CLUSTER = new UUID(1, 2);
-  private static final BootstrapProposal CHARTER =
+  private static final BootstrapProposal PROPOSAL =
       new BootstrapProposal(
-          CLUSTER, "n1", Stream.of("n1", "n2", "n3").map(AcceptedProposalTest::founder).toList());
+          CLUSTER, "n1", Stream.of("n1", "n2", "n3").map(AcceptedProposalTest::asVoter).toList());
 
-  private static InitialVoter founder(String id) {
+  private static InitialVoter asVoter(String id) {
     return new InitialVoter(id, "i", id + ":1");
   }
 
   private static ObservedNode seen(String id, Optional<UUID> cluster) {
-    return new ObservedNode(founder(id), true, OptionalInt.of(3), cluster);
+    return new ObservedNode(asVoter(id), true, OptionalInt.of(3), cluster);
   }
 
   private static AcceptedProposal seeing(String... ids) {
     return new AcceptedProposal(
-        CHARTER, Stream.of(ids).map(id -> seen(id, Optional.empty())).toList());
+        PROPOSAL, Stream.of(ids).map(id -> seen(id, Optional.empty())).toList());
   }
 
   @Test
-  void founderWhoseProposerIsAway_namesIt_andTheWayOut() {
+  void voterWhoseProposerIsAway_namesIt_andTheWayOut() {
     assertEquals(
         Optional.of(
             "n2 is bound to cluster "
@@ -63,6 +63,7 @@ class AcceptedProposalTest {
     ObservedNode member = seen("n9", Optional.of(new UUID(3, 4)));
     assertEquals(
         Optional.empty(),
-        new AcceptedProposal(CHARTER, List.of(seen("n2", Optional.empty()), member)).waiting("n2"));
+        new AcceptedProposal(PROPOSAL, List.of(seen("n2", Optional.empty()), member))
+            .waiting("n2"));
   }
 }

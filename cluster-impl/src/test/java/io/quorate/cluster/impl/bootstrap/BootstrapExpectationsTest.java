@@ -52,13 +52,13 @@ class BootstrapExpectationsTest {
             + " number (an older version); start those that are missing",
         expectations);
     assertEquals(List.of("n0", "n1"), expectations.candidates().map(InitialVoter::nodeId).toList());
-    assertFalse(expectations.differ());
+    assertFalse(expectations.hasConflict());
   }
 
   @Test
   void otherNumbers_holdAll_andAreNamed() {
     BootstrapExpectations expectations = three(voter("n1", 3), voter("n5", 1), voter("n4", 2));
-    assertTrue(expectations.differ());
+    assertTrue(expectations.hasConflict());
     assertWaits(
         "n1 forms no cluster while numbers differ: it has quorate.bootstrap-expect=3, n4 expects 2,"
             + " n5 expects 1 (quorate.bootstrap=true counts as 1); set the same number on all, or"
@@ -67,12 +67,12 @@ class BootstrapExpectationsTest {
   }
 
   @Test
-  void numberOfANodeThatNeverFounds_isOfNoAccount() {
+  void numberOfANodeThatNeverVotes_isOfNoAccount() {
     ObservedNode client =
         new ObservedNode(
             new InitialVoter("n5", "i", "n5:1"), false, OptionalInt.of(5), Optional.empty());
     BootstrapExpectations expectations = three(voter("n1", 3), client);
-    assertFalse(expectations.differ());
+    assertFalse(expectations.hasConflict());
     assertEquals(List.of("n1"), expectations.candidates().map(InitialVoter::nodeId).toList());
   }
 
@@ -93,6 +93,6 @@ class BootstrapExpectationsTest {
             Optional.of(new UUID(1, 2)));
     BootstrapExpectations expectations = three(voter("n1", 3), member);
     assertEquals(Optional.empty(), expectations.waiting("n1"));
-    assertFalse(expectations.differ());
+    assertFalse(expectations.hasConflict());
   }
 }

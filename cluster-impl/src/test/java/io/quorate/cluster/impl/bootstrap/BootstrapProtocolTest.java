@@ -19,13 +19,13 @@ class BootstrapProtocolTest {
   void howeverTheNetworkIs_thereAreNeverTwoClusters_andOneInTheEnd() {
     for (long seed = 0; seed < SEEDS; seed++) {
       long which = seed;
-      World world = new World(seed, 3 + (int) (seed % 3), 3, false);
+      Simulation simulation = new Simulation(seed, 3 + (int) (seed % 3), 3, false);
       for (int i = 0; i < 150; i++) {
-        world.tick();
-        assertTrue(world.clusters().size() <= 1, () -> "two clusters with seed " + which);
+        simulation.tick();
+        assertTrue(simulation.clusters().size() <= 1, () -> "two clusters with seed " + which);
       }
-      world.calm();
-      assertEquals(1, world.clusters().size(), () -> "clusters with seed " + which);
+      simulation.heal();
+      assertEquals(1, simulation.clusters().size(), () -> "clusters with seed " + which);
     }
   }
 
@@ -34,62 +34,62 @@ class BootstrapProtocolTest {
   void disksThatAreLostMeanwhile_neverBlockTheOthersForEver() {
     for (long seed = 0; seed < SEEDS; seed++) {
       long which = seed;
-      World world = new World(seed, 3 + (int) (seed % 3), 3, true);
+      Simulation simulation = new Simulation(seed, 3 + (int) (seed % 3), 3, true);
       for (int i = 0; i < 150; i++) {
-        world.tick();
+        simulation.tick();
       }
-      world.calm();
-      assertTrue(!world.clusters().isEmpty(), () -> "no cluster with seed " + which);
+      simulation.heal();
+      assertTrue(!simulation.clusters().isEmpty(), () -> "no cluster with seed " + which);
     }
   }
 
   @Test
   void oneThatIsExpectedAlone_formsItsCluster_once() {
-    World world = new World(1, 1, 1, false);
-    world.calm();
-    assertEquals(1, world.clusters().size());
+    Simulation simulation = new Simulation(1, 1, 1, false);
+    simulation.heal();
+    assertEquals(1, simulation.clusters().size());
   }
 
   @Test
   void fewerThanExpected_formNone() {
-    World world = new World(1, 2, 3, false);
-    world.rough = false;
+    Simulation simulation = new Simulation(1, 2, 3, false);
+    simulation.faulty = false;
     for (int i = 0; i < 100; i++) {
-      world.tick();
+      simulation.tick();
     }
-    assertEquals(Set.of(), world.clusters());
+    assertEquals(Set.of(), simulation.clusters());
   }
 
   /** The proposer of those that are bound is away; another would propose, and sorts first. */
   @Test
-  void foundersThatAreBound_areAskedMoreAndMoreRarely_untilTheirProposerIsBack() {
-    World world = new World(1, 3, 3, false);
-    world.rough = false;
-    world.hidden.add("n3n1");
-    world.pass(50);
-    world.hidden.clear();
-    world.split(List.of("n1"), List.of("n0", "n2", "n3"));
-    Machine newcomer = world.add("n0", 3);
-    world.pass(1200);
+  void votersThatAreBound_areAskedMoreAndMoreRarely_untilTheirProposerIsBack() {
+    Simulation simulation = new Simulation(1, 3, 3, false);
+    simulation.faulty = false;
+    simulation.hidden.add("n3n1");
+    simulation.pass(50);
+    simulation.hidden.clear();
+    simulation.split(List.of("n1"), List.of("n0", "n2", "n3"));
+    SimulatedNode newcomer = simulation.add("n0", 3);
+    simulation.pass(1200);
     assertTrue(newcomer.accepts > 1 && newcomer.accepts < 20, () -> newcomer.accepts + " times");
-    assertEquals("n2 has accepted another cluster", newcomer.founding.refusal());
-    world.calm();
-    assertEquals(1, world.clusters().size());
+    assertEquals("n2 has accepted another cluster", newcomer.protocol.refusal());
+    simulation.heal();
+    assertEquals(1, simulation.clusters().size());
   }
 
   /** What it has accepted, another may have opened its log for. */
   @Test
-  void founderThatIsOutOfSight_isWaitedFor_thoughItHasAccepted() {
-    World world = new World(1, 3, 3, false);
-    world.rough = false;
-    world.hidden.add("n2n1");
-    world.pass(50);
-    world.hidden.clear();
-    world.split(List.of("n1"), List.of("n3"));
-    world.pass(50);
-    assertEquals(Set.of(), world.clusters());
-    world.calm();
-    assertEquals(1, world.clusters().size());
+  void voterThatIsOutOfSight_isWaitedFor_thoughItHasAccepted() {
+    Simulation simulation = new Simulation(1, 3, 3, false);
+    simulation.faulty = false;
+    simulation.hidden.add("n2n1");
+    simulation.pass(50);
+    simulation.hidden.clear();
+    simulation.split(List.of("n1"), List.of("n3"));
+    simulation.pass(50);
+    assertEquals(Set.of(), simulation.clusters());
+    simulation.heal();
+    assertEquals(1, simulation.clusters().size());
   }
 
   @Test

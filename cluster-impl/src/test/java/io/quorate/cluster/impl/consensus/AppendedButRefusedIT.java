@@ -62,7 +62,7 @@ class AppendedButRefusedIT {
     RaftServer server = start();
     closedAtNextWrite = server;
     SubmitException outcome =
-        assertThrows(SubmitException.class, () -> SubmitFailures.outcome(write(server), null));
+        assertThrows(SubmitException.class, () -> RatisGroup.requireSuccess(write(server), null));
     assertTrue(outcome.maybeAppended(), outcome::toString);
     closing.join();
     closedAtNextWrite = null;

@@ -31,11 +31,8 @@ import org.apache.ratis.grpc.server.GrpcServices;
 import org.apache.ratis.proto.RaftProtos.GroupAddRequestProto;
 import org.apache.ratis.proto.RaftProtos.GroupManagementRequestProto;
 import org.apache.ratis.proto.RaftProtos.GroupRemoveRequestProto;
-import org.apache.ratis.proto.RaftProtos.RaftClientReplyProto;
 import org.apache.ratis.proto.RaftProtos.RaftClientRequestProto;
-import org.apache.ratis.proto.RaftProtos.RaftRpcReplyProto;
 import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
-import org.apache.ratis.proto.RaftProtos.RequestVoteReplyProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
 import org.apache.ratis.proto.RaftProtos.SetConfigurationRequestProto;
 import org.apache.ratis.proto.RaftProtos.StaleReadRequestTypeProto;
@@ -79,10 +76,9 @@ class CallerCheckTest {
     PemOutput.certificates(directory.resolve("ca.pem"), List.of(authority.certificate()));
     tls = tls("n1");
     NettyServerBuilder builder =
-        NettyServerBuilder.forAddress(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))
-            .addService(new Votes())
-            .addService(new Requests())
-            .addService(new Administration());
+        StubRaftServices.addTo(
+            NettyServerBuilder.forAddress(
+                new InetSocketAddress(InetAddress.getLoopbackAddress(), 0)));
     server =
         GrpcConfigKeys.Server.servicesCustomizer(
                 PeerSecurity.parameters(RaftPeerId.valueOf("n1~a"), Optional.of(tls)))
@@ -283,49 +279,6 @@ class CallerCheckTest {
     @Override
     public void onCompleted() {
       end.complete(Status.OK);
-    }
-  }
-
-  private static final class Votes
-      extends RaftServerProtocolServiceGrpc.RaftServerProtocolServiceImplBase {
-    @Override
-    public void requestVote(
-        RequestVoteRequestProto request, StreamObserver<RequestVoteReplyProto> caller) {
-      caller.onNext(RequestVoteReplyProto.getDefaultInstance());
-      caller.onCompleted();
-    }
-  }
-
-  private static final class Requests
-      extends RaftClientProtocolServiceGrpc.RaftClientProtocolServiceImplBase {
-    @Override
-    public StreamObserver<RaftClientRequestProto> unordered(
-        StreamObserver<RaftClientReplyProto> caller) {
-      return new StreamObserver<>() {
-        @Override
-        public void onNext(RaftClientRequestProto request) {}
-
-        @Override
-        public void onError(Throwable failure) {}
-
-        @Override
-        public void onCompleted() {
-          caller.onCompleted();
-        }
-      };
-    }
-  }
-
-  private static final class Administration
-      extends AdminProtocolServiceGrpc.AdminProtocolServiceImplBase {
-    @Override
-    public void groupManagement(
-        GroupManagementRequestProto request, StreamObserver<RaftClientReplyProto> caller) {
-      caller.onNext(
-          RaftClientReplyProto.newBuilder()
-              .setRpcReply(RaftRpcReplyProto.getDefaultInstance())
-              .build());
-      caller.onCompleted();
     }
   }
 }

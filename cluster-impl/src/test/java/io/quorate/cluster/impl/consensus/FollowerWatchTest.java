@@ -27,16 +27,16 @@ class FollowerWatchTest {
   private boolean installing;
   private boolean seen = true;
 
-  private boolean look() {
+  private boolean tick() {
     now.addAndGet(Duration.ofSeconds(1).toNanos());
-    return watch.wantsConnection(sinceAnswer, match, last, installing, seen);
+    return watch.shouldReconnect(sinceAnswer, match, last, installing, seen);
   }
 
   /** At which of so many looks a new connection was wanted, from 1. */
   private List<Integer> wanted(int looks) {
     List<Integer> wanted = new ArrayList<>();
     for (int i = 1; i <= looks; i++) {
-      if (look()) {
+      if (tick()) {
         wanted.add(i);
       }
     }
@@ -66,7 +66,7 @@ class FollowerWatchTest {
     List<Integer> wanted = new ArrayList<>();
     for (int second = 1; second <= 240; second++) {
       match += second % 5 == 0 ? 1 : 0;
-      if (look()) {
+      if (tick()) {
         wanted.add(second);
       }
     }
@@ -98,7 +98,7 @@ class FollowerWatchTest {
     sinceAnswer = Duration.ofSeconds(13);
     assertEquals(List.of(), wanted(30));
     sinceAnswer = Duration.ofSeconds(14);
-    assertTrue(look());
+    assertTrue(tick());
   }
 
   @Test
@@ -123,6 +123,6 @@ class FollowerWatchTest {
     seen = false;
     assertEquals(List.of(), wanted(20));
     seen = true;
-    assertTrue(look());
+    assertTrue(tick());
   }
 }

@@ -32,7 +32,7 @@ class OfflineLogTest {
   void createGroup() throws IOException {
     UUID id = UUID.randomUUID();
     group = directory.resolve(id.toString());
-    NewLog.create(group, id, VOTER, SNAPSHOT, out -> out.write(1));
+    OfflineLogWriter.create(group, id, VOTER, SNAPSHOT, out -> out.write(1));
   }
 
   @Test

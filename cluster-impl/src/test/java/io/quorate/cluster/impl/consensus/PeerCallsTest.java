@@ -10,7 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.cluster.HostPort;
-import io.quorate.cluster.impl.consensus.PeerAddresses.Whereabouts;
+import io.quorate.cluster.impl.consensus.PeerAddresses.Location;
 import io.quorate.examples.driver.process.Ports;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -48,8 +48,8 @@ class PeerCallsTest {
     RaftGroupId group = RaftGroupId.randomId();
     CyclicBarrier together = new CyclicBarrier(CALLERS);
     HostPort closed = new HostPort("127.0.0.1", Ports.free());
-    PeerAddresses addresses = (nodeId, incarnation) -> new Whereabouts(true, List.of(closed));
-    PeerNames.enter(group.getUuid(), addresses);
+    PeerAddresses addresses = (nodeId, incarnation) -> new Location(true, List.of(closed));
+    PeerResolverProvider.register(group.getUuid(), addresses);
     try (PeerCalls calls =
         new PeerCalls(ClientId.randomId(), new RaftProperties(), new Parameters())) {
       List<Thread> callers = new ArrayList<>();
@@ -60,7 +60,7 @@ class PeerCallsTest {
         caller.join();
       }
     } finally {
-      PeerNames.leave(addresses);
+      PeerResolverProvider.unregister(addresses);
     }
     assertEquals(NODES * CALLERS, failures.size());
     assertEquals(
@@ -83,8 +83,8 @@ class PeerCallsTest {
         PeerCalls calls = new PeerCalls(ClientId.randomId(), patient, new Parameters())) {
       PeerAddresses addresses =
           (nodeId, incarnation) ->
-              new Whereabouts(true, List.of(new HostPort("127.0.0.1", silent.getLocalPort())));
-      PeerNames.enter(group.getUuid(), addresses);
+              new Location(true, List.of(new HostPort("127.0.0.1", silent.getLocalPort())));
+      PeerResolverProvider.register(group.getUuid(), addresses);
       try {
         CompletableFuture<byte[]> call = calls.call(group, peer, new byte[0]);
         RaftPeerId id = RaftPeerId.valueOf(peer.id());
@@ -100,7 +100,7 @@ class PeerCallsTest {
           assertEquals(1, calls.connections().evictions());
         }
       } finally {
-        PeerNames.leave(addresses);
+        PeerResolverProvider.unregister(addresses);
       }
     }
   }

@@ -61,6 +61,6 @@ class PeerConnectionsTest {
     assertNotSame(first, second);
     assertFalse(connections.dropped(N2, first), "a late failure does not close the newer one");
     assertSame(second, connections.current(N2).orElseThrow());
-    assertEquals(new ConnectionStats(2, 1, 1, 1), connections.figures());
+    assertEquals(new ConnectionStats(2, 1, 1, 1), connections.stats());
   }
 }

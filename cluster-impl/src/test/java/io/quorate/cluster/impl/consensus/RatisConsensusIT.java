@@ -13,11 +13,10 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.cluster.HostPort;
-import io.quorate.cluster.impl.consensus.PeerAddresses.Whereabouts;
+import io.quorate.cluster.impl.consensus.PeerAddresses.Location;
 import io.quorate.cluster.impl.threads.Threads;
 import io.quorate.examples.driver.process.Ports;
 import java.io.IOException;
-import java.io.InputStream;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.ByteBuffer;
@@ -34,7 +33,6 @@ import java.util.UUID;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.Executor;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
@@ -86,15 +84,15 @@ class RatisConsensusIT {
   /** The engine calls it ready when it has given them away. */
   @Test
   void leader_isReady_onceTheEntriesBeforeItsTermAreApplied() throws Exception {
-    Positions positions = new Positions();
-    BlockingQueue<Runnable> given = new LinkedBlockingQueue<>();
-    positions.thread = given::add;
-    Consensus node = start("n1", Optional.empty(), positions, new Failures());
+    StubLogConsumer consumer = new StubLogConsumer();
+    BlockingQueue<Runnable> queued = new LinkedBlockingQueue<>();
+    consumer.thread = queued::add;
+    Consensus node = start("n1", Optional.empty(), consumer, new FailureRecorder());
     node.form(cluster, List.of(new Peer("n1", "a", true)));
-    Runnable first = given.poll(20, TimeUnit.SECONDS);
+    Runnable first = queued.poll(20, TimeUnit.SECONDS);
     assertFalse(node.view().leaderReady());
 
-    positions.thread = Runnable::run;
+    consumer.thread = Runnable::run;
     first.run();
     await().until(() -> node.view().leaderReady());
   }
@@ -108,7 +106,7 @@ class RatisConsensusIT {
     for (int segment = 0; segment < 6; segment++) {
       node.submit(new byte[600_000]).get(20, TimeUnit.SECONDS);
     }
-    RaftLogBase log = (RaftLogBase) node.required().division().getRaftLog();
+    RaftLogBase log = (RaftLogBase) node.requireGroup().division().getRaftLog();
 
     CompletableFuture<Void> closed;
     AutoCloseableLock held = log.writeLock();
@@ -127,13 +125,13 @@ class RatisConsensusIT {
   /** The engine closes itself then, and tells nobody. */
   @Test
   void nodeThatCannotReadItsLog_isHalted_andSaysWhichEntry() throws Exception {
-    Positions positions = new Positions();
-    Failures failures = new Failures();
-    RatisConsensus node = start("n1", Optional.empty(), positions, failures);
+    StubLogConsumer consumer = new StubLogConsumer();
+    FailureRecorder failures = new FailureRecorder();
+    RatisConsensus node = start("n1", Optional.empty(), consumer, failures);
     node.form(cluster, List.of(new Peer("n1", "a", true)));
     await().until(() -> node.view().leaderReady());
     CountDownLatch goOn = new CountDownLatch(1);
-    positions.gate = goOn;
+    consumer.gate = goOn;
     Path log = directory.resolve("n1/groups").resolve(cluster.toString()).resolve("current");
     for (int closed = 0; closed < 6; closed++) {
       int expected = closed;
@@ -226,8 +224,8 @@ class RatisConsensusIT {
 
   @Test
   void candidateWhoseElectionWasGivenUp_isAFailure() throws Exception {
-    Failures failures = new Failures();
-    Consensus node = start("n1", Optional.empty(), new Positions(), failures);
+    FailureRecorder failures = new FailureRecorder();
+    Consensus node = start("n1", Optional.empty(), new StubLogConsumer(), failures);
     InetAddress here = InetAddress.getLoopbackAddress();
     // An election lasts as long as it may, and cannot be missed.
     try (ServerSocket silent = new ServerSocket(addresses.get("n2").port(), 50, here)) {
@@ -236,7 +234,7 @@ class RatisConsensusIT {
           .until(
               () -> {
                 elections("n1").forEach(Thread::interrupt);
-                node.look(peer -> false);
+                node.tick(peer -> false);
                 return !silent.isClosed() && failures.reason().isPresent();
               });
     }
@@ -255,11 +253,11 @@ class RatisConsensusIT {
   }
 
   private RatisConsensus start(String id, Optional<UUID> clusterId) {
-    return start(id, clusterId, new Positions(), new Failures());
+    return start(id, clusterId, new StubLogConsumer(), new FailureRecorder());
   }
 
   private RatisConsensus start(
-      String id, Optional<UUID> clusterId, Positions positions, Failures failures) {
+      String id, Optional<UUID> clusterId, StubLogConsumer consumer, FailureRecorder failures) {
     Threads threads = new Threads(id);
     open.add(threads);
     RatisConsensus consensus =
@@ -276,56 +274,13 @@ class RatisConsensusIT {
                 1 << 20,
                 Duration.ofSeconds(5),
                 false),
-            (node, incarnation) -> new Whereabouts(true, List.of(addresses.get(node))),
-            positions,
+            (node, incarnation) -> new Location(true, List.of(addresses.get(node))),
+            consumer,
             failures,
             threads,
             Optional.empty());
     open.add(consensus);
     consensus.start();
     return consensus;
-  }
-
-  /** Applies nothing. */
-  private static final class Positions implements LogConsumer {
-    private volatile LogPosition applied = LogPosition.NONE;
-    private volatile CountDownLatch gate = new CountDownLatch(0);
-    private volatile Executor thread = Runnable::run;
-
-    @Override
-    public CompletableFuture<?> running() {
-      return CompletableFuture.completedFuture(null);
-    }
-
-    @Override
-    public CompletableFuture<?> apply(LogPosition position, byte[] frame) {
-      try {
-        gate.await();
-      } catch (InterruptedException e) {
-        Thread.currentThread().interrupt();
-      }
-      applied = position;
-      return CompletableFuture.completedFuture(null);
-    }
-
-    @Override
-    public CompletableFuture<?> skip(LogPosition position) {
-      return CompletableFuture.runAsync(() -> applied = position, thread);
-    }
-
-    @Override
-    public LogPosition applied() {
-      return applied;
-    }
-
-    @Override
-    public SnapshotImage capture(Duration limit) {
-      throw new UnsupportedOperationException();
-    }
-
-    @Override
-    public CompletableFuture<?> load(LogPosition position, InputStream in) {
-      throw new UnsupportedOperationException();
-    }
   }
 }

@@ -31,7 +31,7 @@ class VoteFileTest {
       RaftStorageMetadata.valueOf(8, RaftPeerId.valueOf("node-with-a-longer-name~0b"));
 
   @TempDir Path directory;
-  private final Failures failures = new Failures();
+  private final FailureRecorder failures = new FailureRecorder();
   private Path group;
   private Path file;
 

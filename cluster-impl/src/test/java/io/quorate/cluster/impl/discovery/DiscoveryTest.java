@@ -9,142 +9,37 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.quorate.cluster.ClusterConfig;
 import io.quorate.cluster.HostPort;
-import io.quorate.cluster.impl.threads.Threads;
-import io.quorate.cluster.spi.DiscoveryProvider;
-import io.quorate.cluster.spi.DiscoverySetup;
-import io.quorate.cluster.spi.DiscoverySource;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.time.Duration;
-import java.util.Arrays;
-import java.util.Collection;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.Callable;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Semaphore;
-import java.util.function.Consumer;
-import java.util.logging.Handler;
-import java.util.logging.Level;
-import java.util.logging.LogRecord;
-import java.util.logging.Logger;
-import java.util.logging.SimpleFormatter;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 @Timeout(30)
-class DiscoveryTest {
-  private static final Duration SOON = Duration.ofSeconds(10);
-
-  private final List<Found> told = new CopyOnWriteArrayList<>();
-  private final List<String> logged = new CopyOnWriteArrayList<>();
-  private final Logger logger = Logger.getLogger(SourceWatch.class.getName());
-  private final Handler recorder =
-      new Handler() {
-        @Override
-        public void publish(LogRecord logRecord) {
-          logged.add(logRecord.getLevel() + " " + new SimpleFormatter().formatMessage(logRecord));
-        }
-
-        @Override
-        public void flush() {}
-
-        @Override
-        public void close() {}
-      };
-  private final Threads threads = new Threads("n1");
-  private volatile Callable<Collection<HostPort>> answer = List::of;
-  private Consumer<Found> toTell = told::add;
-  private Discovery discovery;
-
-  @BeforeEach
-  void listen() {
-    logger.addHandler(recorder);
-    logger.setUseParentHandlers(false);
-    logger.setLevel(Level.INFO);
-  }
-
-  @AfterEach
-  void close() {
-    if (discovery != null) {
-      discovery.close();
-    }
-    threads.close();
-    logger.removeHandler(recorder);
-    logger.setUseParentHandlers(true);
-    logger.setLevel(null);
-  }
-
-  private void start(String... pairs) {
-    Map<String, String> texts = new HashMap<>(Map.of("quorate.node-id", "n1"));
-    for (int i = 0; i < pairs.length; i += 2) {
-      texts.put("quorate." + pairs[i], pairs[i + 1]);
-    }
-    DiscoveryProvider provider =
-        new DiscoveryProvider() {
-          @Override
-          public String kind() {
-            return "own";
-          }
-
-          @Override
-          public DiscoverySource open(DiscoverySetup setup) {
-            return () -> answer.call();
-          }
-        };
-    Sources sources = Sources.of(ClusterConfig.of(texts), List.of(provider));
-    DiscoverySettings settings =
-        new DiscoverySettings("n1", Duration.ofMillis(20), Duration.ofMillis(300), false);
-    discovery = new Discovery(sources, settings, threads);
-    discovery.start(toTell);
-  }
-
-  private static InetSocketAddress at(int port) {
-    return new InetSocketAddress(InetAddress.getLoopbackAddress(), port);
-  }
-
-  private static List<HostPort> ports(int... ports) {
-    return Arrays.stream(ports).mapToObj(p -> new HostPort("127.0.0.1", p)).toList();
-  }
-
-  private Found last() {
-    return told.get(told.size() - 1);
-  }
-
-  private SourceStats figures(String kind) {
-    return discovery.figures().stream()
-        .filter(f -> f.kind().equals(kind))
-        .findFirst()
-        .orElseThrow();
-  }
-
+class DiscoveryTest extends DiscoveryFixture {
   @Test
-  void seeds_areToldAtOnceAndOnce() {
+  void seeds_areReportedAtOnceAndOnce() {
     start("membership.seeds", "127.0.0.1:1,127.0.0.1:2");
-    assertEquals(1, told.size());
+    assertEquals(1, results.size());
     assertEquals(Set.of(at(1), at(2)), last().addresses());
     assertTrue(last().definite());
     assertTrue(discovery.isFixed());
-    assertEquals(new SourceStats("static", 1, 0, 2), figures("static"), "never asked again");
+    assertEquals(new SourceStats("static", 1, 0, 2), stats("static"), "never asked again");
     assertEquals(List.of(), logged);
   }
 
   @Test
   void noSeeds_isDefinite() {
     start();
-    assertEquals(List.of(new Found(Set.of(), Set.of(), true)), told);
+    assertEquals(List.of(new DiscoveryResult(Set.of(), Set.of(), true)), results);
   }
 
   @Test
-  void changes_areToldWhileItRuns() {
+  void changes_areReportedWhileItRuns() {
     answer = () -> ports(1);
     start("discovery.kind", "own", "membership.seeds", "127.0.0.1:9");
     assertEquals(Set.of(at(1), at(9)), last().addresses());
@@ -153,8 +48,8 @@ class DiscoveryTest {
     assertFalse(discovery.isFixed());
     answer = () -> ports(2, 3);
     await().atMost(SOON).until(() -> last().addresses().equals(Set.of(at(2), at(3), at(9))));
-    await().atMost(SOON).until(() -> figures("own").looks() > 10);
-    assertEquals(2, told.size(), "not told again while nothing changes");
+    await().atMost(SOON).until(() -> stats("own").polls() > 10);
+    assertEquals(2, results.size(), "not told again while nothing changes");
     assertEquals(
         List.of(
             "INFO n1: discovery by own found 127.0.0.1:1",
@@ -170,7 +65,7 @@ class DiscoveryTest {
         () -> {
           throw new IOException("gone; bring it back");
         };
-    await().atMost(SOON).until(() -> figures("own").failures() > 2);
+    await().atMost(SOON).until(() -> stats("own").failures() > 2);
     assertEquals(Set.of(at(1)), last().addresses());
     String warning =
         "n1: discovery by own fails: gone; bring it back; trying on, with 1 addresses found before";
@@ -183,8 +78,8 @@ class DiscoveryTest {
             "WARNING [DISCOVERY_FAILED] " + warning,
             "INFO n1: discovery by own works again"),
         logged);
-    assertEquals(1, told.size());
-    assertEquals(1, figures("own").addresses());
+    assertEquals(1, results.size());
+    assertEquals(1, stats("own").addresses());
   }
 
   @Test
@@ -194,14 +89,16 @@ class DiscoveryTest {
           throw new IOException("down");
         };
     start("discovery.kind", "own");
-    assertEquals(List.of(new Gap("own", false, false, Set.of())), discovery.gaps());
+    assertEquals(
+        List.of(new IncompleteSource("own", false, false, Set.of())),
+        discovery.incompleteSources());
     assertFalse(last().definite());
     answer = () -> ports(1);
-    await().atMost(SOON).until(() -> discovery.gaps().isEmpty());
+    await().atMost(SOON).until(() -> discovery.incompleteSources().isEmpty());
   }
 
   @Test
-  void lookThatTakesTooLong_failsAndIsInterrupted_andNoneBeginsBeside() throws Exception {
+  void pollThatTakesTooLong_failsAndIsInterrupted_andNoneBeginsBeside() throws Exception {
     CountDownLatch stuck = new CountDownLatch(1);
     CountDownLatch interrupted = new CountDownLatch(1);
     CountDownLatch release = new CountDownLatch(1);
@@ -226,7 +123,7 @@ class DiscoveryTest {
             "n1: discovery by own fails: no answer within PT0.3S; trying on, with 0 addresses found"
                 + " before"),
         discovery.warnings());
-    assertEquals(1, figures("own").looks());
+    assertEquals(1, stats("own").polls());
     answer = () -> ports(2);
     release.countDown();
     await().atMost(SOON).until(() -> last().addresses().equals(Set.of(at(2))));
@@ -241,8 +138,8 @@ class DiscoveryTest {
     assertTrue(discovery.warnings().get(0).contains("no address for no-such-host.invalid"));
     MissingMember missing = new MissingMember(new HostPort("no-such-host.invalid", 1), false);
     assertEquals(
-        List.of(new Gap("own", false, true, Set.of(missing))),
-        discovery.gaps(),
+        List.of(new IncompleteSource("own", false, true, Set.of(missing))),
+        discovery.incompleteSources(),
         "nobody has asked whether it exists");
   }
 
@@ -253,13 +150,13 @@ class DiscoveryTest {
     assertFalse(last().definite());
     MissingMember missing = new MissingMember(new HostPort("no-such-host.invalid", 2), false);
     assertEquals(
-        List.of(new Gap("quorate.membership.seeds", true, true, Set.of(missing))),
-        discovery.gaps());
+        List.of(new IncompleteSource("quorate.membership.seeds", true, true, Set.of(missing))),
+        discovery.incompleteSources());
   }
 
-  /** As a system's resolver that needs longer than a look may take, and cannot be interrupted. */
+  /** As a system's resolver that needs longer than a poll may take, and cannot be interrupted. */
   @Test
-  void lookThatIsAlwaysLate_failsOnceEachTime_andItsListCounts() throws Exception {
+  void pollThatIsAlwaysLate_failsOnceEachTime_andItsListCounts() throws Exception {
     Semaphore late = new Semaphore(0);
     answer =
         () -> {
@@ -267,14 +164,14 @@ class DiscoveryTest {
           return ports(1);
         };
     start("discovery.kind", "own");
-    for (int look = 1; look <= 3; look++) {
-      int expected = look;
-      await().atMost(SOON).until(() -> figures("own").failures() == expected);
+    for (int poll = 1; poll <= 3; poll++) {
+      int expected = poll;
+      await().atMost(SOON).until(() -> stats("own").failures() == expected);
       late.release();
       await().atMost(SOON).until(() -> last().addresses().equals(Set.of(at(1))));
     }
-    await().atMost(SOON).until(() -> figures("own").failures() == 4);
-    assertEquals(4, figures("own").looks());
+    await().atMost(SOON).until(() -> stats("own").failures() == 4);
+    assertEquals(4, stats("own").polls());
     String fails = "n1: discovery by own fails: no answer within PT0.3S; trying on, with ";
     assertEquals(List.of(fails + "1 addresses found before"), discovery.warnings());
     assertEquals(
@@ -292,12 +189,12 @@ class DiscoveryTest {
   @Test
   void listThatItsListenerCannotTake_isAskedForAgain() {
     answer = () -> ports(1);
-    toTell =
+    listener =
         found -> {
           if (found.addresses().equals(Set.of(at(2)))) {
             throw new IllegalStateException("cannot be taken");
           }
-          told.add(found);
+          results.add(found);
         };
     start("discovery.kind", "own");
     answer = () -> ports(2);
@@ -319,14 +216,14 @@ class DiscoveryTest {
   }
 
   @Test
-  void afterClose_nothingIsTold() {
+  void afterClose_nothingIsReported() {
     answer = () -> ports(1);
     start("discovery.kind", "own");
     discovery.close();
     threads.close();
-    long looks = figures("own").looks();
+    long polls = stats("own").polls();
     answer = () -> ports(2);
-    assertEquals(1, told.size());
-    assertEquals(looks, figures("own").looks());
+    assertEquals(1, results.size());
+    assertEquals(polls, stats("own").polls());
   }
 }

@@ -66,14 +66,14 @@ class DnsSourceIT {
     return new DnsSource(DnsName.parse(name), 7946, 7950, new DnsLookups(list, TIMEOUT));
   }
 
-  private static Set<String> found(DnsSource source) throws DiscoveryFailure {
+  private static Set<String> found(DnsSource source) throws DiscoveryException {
     Set<String> found = new TreeSet<>();
     source.look().forEach(member -> found.add(member.toString()));
     return found;
   }
 
   private static String failure(DnsSource source) {
-    return String.valueOf(assertThrows(DiscoveryFailure.class, source::look).getMessage());
+    return String.valueOf(assertThrows(DiscoveryException.class, source::look).getMessage());
   }
 
   @Test
@@ -187,7 +187,7 @@ class DnsSourceIT {
     dns.publish("host-record=nodes.test,10.0.0.1");
     await()
         .atMost(Duration.ofSeconds(15))
-        .ignoreException(DiscoveryFailure.class)
+        .ignoreException(DiscoveryException.class)
         .until(() -> found(source).equals(Set.of("10.0.0.1:7946")));
   }
 
@@ -256,7 +256,7 @@ class DnsSourceIT {
   void lookups_leaveNoThreadBehind() throws Exception {
     dns.publish("host-record=nodes.test,10.0.0.1");
     found(source("nodes.test"));
-    assertThrows(DiscoveryFailure.class, source("nodes.example")::look);
+    assertThrows(DiscoveryException.class, source("nodes.example")::look);
     assertEquals(
         List.of(),
         Thread.getAllStackTraces().keySet().stream()
@@ -275,7 +275,7 @@ class DnsSourceIT {
     try (DatagramSocket silent = new DatagramSocket(0, InetAddress.getLoopbackAddress())) {
       DnsSource source = source("nodes.test:1", "127.0.0.1:" + silent.getLocalPort());
       Thread looking =
-          Thread.ofPlatform().start(() -> assertThrows(DiscoveryFailure.class, source::look));
+          Thread.ofPlatform().start(() -> assertThrows(DiscoveryException.class, source::look));
       silent.receive(new DatagramPacket(new byte[512], 512));
       looking.interrupt();
       assertTrue(looking.join(Duration.ofSeconds(1)), "still waits");

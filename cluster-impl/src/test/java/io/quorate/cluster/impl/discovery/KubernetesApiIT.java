@@ -144,7 +144,7 @@ class KubernetesApiIT {
     KubernetesApi source = source("membership");
     assertEquals(3, source.look().size());
     token = "second";
-    String refused = assertThrows(DiscoveryFailure.class, source::look).getMessage();
+    String refused = assertThrows(DiscoveryException.class, source::look).getMessage();
     assertTrue(refused.contains("403"), refused);
     assertTrue(
         refused.contains("list endpointslices of discovery.k8s.io in namespace shop"), refused);
@@ -173,7 +173,7 @@ class KubernetesApiIT {
   }
 
   private static void fails(KubernetesApi source, String words) {
-    String message = assertThrows(DiscoveryFailure.class, source::look).getMessage();
+    String message = assertThrows(DiscoveryException.class, source::look).getMessage();
     assertTrue(message.contains(words), message);
   }
 

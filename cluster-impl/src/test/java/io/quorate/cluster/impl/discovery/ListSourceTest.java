@@ -32,7 +32,7 @@ class ListSourceTest {
   }
 
   private static String failure(ListSource source) {
-    return String.valueOf(assertThrows(DiscoveryFailure.class, source::look).getMessage());
+    return String.valueOf(assertThrows(DiscoveryException.class, source::look).getMessage());
   }
 
   @Test

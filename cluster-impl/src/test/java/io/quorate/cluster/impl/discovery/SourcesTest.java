@@ -106,7 +106,7 @@ class SourcesTest {
   }
 
   @Test
-  void ownKind_isToldItsOptions_andClosed() {
+  void ownKind_getsItsOptions_andClosed() {
     Sources sources =
         Sources.of(
             config("discovery.kind", "consul", "discovery.options", "url=http://c:8500"),

@@ -51,7 +51,7 @@ class AutopilotJsonTest {
 
   @Test
   void deadNode_isNextToBeRemoved() {
-    autopilot.look(0, SERVERS);
+    autopilot.plan(0, SERVERS);
     assertEquals(
         """
         {"leaderId":"n1","failuresTolerated":0,"next":"remove n3","servers":[\
@@ -64,14 +64,14 @@ class AutopilotJsonTest {
         {"id":"watcher","standing":"outside","role":"client","reachable":true,\
         "steadyMs":600000,"verdict":"is a client: never enters the configuration"}]}\
         """,
-        encode(autopilot.look(DEAD_AFTER.toNanos(), SERVERS)));
+        encode(autopilot.plan(DEAD_AFTER.toNanos(), SERVERS)));
   }
 
   @Test
   void nodeThatIsNotDeadYet_hasItsTime_andNothingIsNext() {
     Plan plan =
         new Autopilot(new AutopilotSettings(true, Duration.ZERO, 5, 2, DEAD_AFTER, 1000))
-            .look(0, List.of(SERVERS.get(2)));
+            .plan(0, List.of(SERVERS.get(2)));
     assertEquals(
         """
         {"leaderId":"n1","failuresTolerated":0,"next":"","servers":[\

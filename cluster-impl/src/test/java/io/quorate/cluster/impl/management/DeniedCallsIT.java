@@ -26,7 +26,7 @@ class DeniedCallsIT {
   @TempDir Path directory;
 
   @Test
-  void deniedCalls_thatNeverEnd_holdNoPlaces() throws Exception {
+  void deniedCalls_thatNeverEnd_holdNoPermits() throws Exception {
     Path tokens = Files.writeString(directory.resolve("tokens"), "shop writer " + TOKEN + "\n");
     Access access =
         new Access(
@@ -34,21 +34,21 @@ class DeniedCallsIT {
                 Map.of("quorate.node-id", "n1", "quorate.security.tokens-file", tokens.toString())),
             Optional.empty(),
             Set::of);
-    int places = 4;
+    int permits = 4;
     try (LogLines audit = new LogLines("io.quorate.cluster.audit");
         Fixture fixture =
-            new Fixture(Fixture.settings(0, 256, places, Duration.ofSeconds(10)), access)) {
+            new Fixture(Fixture.settings(0, 256, permits, Duration.ofSeconds(10)), access)) {
       fixture.http.start();
       try (RawHttp2 stranger = new RawHttp2(fixture.http.port());
           RawHttp2 shop = new RawHttp2(fixture.http.port())) {
-        for (int i = 0; i < 2 * places; i++) {
+        for (int i = 0; i < 2 * permits; i++) {
           // Headers, and no message ever.
           stranger.open(2 * i + 1, "quorate.cluster.v1.Management/GetStatus");
           assertEquals(0, stranger.answer(2 * i + 1).body().length);
         }
         shop.call(1, "quorate.cluster.v1.Management/GetStatus", "authorization", "Bearer " + TOKEN);
         assertTrue(shop.answer(1).body().length > 5);
-        assertEquals(2 * places, audit.lines().size(), "each denial is told");
+        assertEquals(2 * permits, audit.lines().size(), "each denial is told");
       }
     }
   }

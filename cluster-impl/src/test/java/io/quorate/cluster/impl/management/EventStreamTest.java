@@ -24,7 +24,7 @@ class EventStreamTest {
                   throw new NotCommittedException(Code.NOT_CONFIGURED, "not in the configuration");
                 },
                 "topic orders at node n1",
-                new RecentCheck(() -> false),
+                new CachedCheck(() -> false),
                 json,
                 new ErrorMapper("n1"),
                 Duration.ofSeconds(1),

@@ -72,7 +72,7 @@ final class Fixture implements AutoCloseable {
   }
 
   /** Asks nobody for anything. */
-  static RequestAuthorizer guard() {
+  static RequestAuthorizer authorizer() {
     return new RequestAuthorizer(access(), new Audit("n1"), HostHeaderCheck.ANY);
   }
 
@@ -81,7 +81,7 @@ final class Fixture implements AutoCloseable {
   }
 
   EventStreams streams() {
-    return new EventStreams(service, json, settings, guard());
+    return new EventStreams(service, json, settings, authorizer());
   }
 
   /** Settings with which streams of events are silent. */

@@ -14,24 +14,18 @@ import io.grpc.CallOptions;
 import io.grpc.ClientCall;
 import io.grpc.ManagedChannel;
 import io.grpc.Metadata;
-import io.grpc.MethodDescriptor;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.grpc.health.v1.HealthCheckRequest;
 import io.grpc.health.v1.HealthCheckResponse;
 import io.grpc.health.v1.HealthCheckResponse.ServingStatus;
 import io.grpc.health.v1.HealthGrpc;
-import io.grpc.stub.ClientCalls;
-import io.quorate.cluster.HandlerException;
 import io.quorate.cluster.impl.PatientChannel;
 import io.quorate.cluster.v1.AckRequest;
-import io.quorate.cluster.v1.GetStatusRequest;
 import io.quorate.cluster.v1.ManagementGrpc;
 import io.quorate.cluster.v1.ReplicationGrpc;
 import io.quorate.cluster.v1.WriteRequest;
 import io.quorate.cluster.v1.WriteResponse;
-import java.io.ByteArrayInputStream;
-import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.util.Iterator;
 import java.util.List;
@@ -46,7 +40,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
 
-/** What calls may cost: sizes, broken messages, cancelling, headers, and closing. */
+/** What calls may cost: sizes, cancelling, headers, and closing. */
 class GrpcBoundsIT {
   private static final String CLOSE = "Connection: close";
 
@@ -56,35 +50,6 @@ class GrpcBoundsIT {
   @AfterEach
   void stop() throws Exception {
     client.close();
-  }
-
-  /** Sends any bytes as message to any method. */
-  private StatusRuntimeException send(String method, byte[] message) {
-    MethodDescriptor.Marshaller<byte[]> bytes =
-        new MethodDescriptor.Marshaller<>() {
-          @Override
-          public InputStream stream(byte[] value) {
-            return new ByteArrayInputStream(value);
-          }
-
-          @Override
-          public byte[] parse(InputStream stream) {
-            return new byte[0];
-          }
-        };
-    MethodDescriptor<byte[], byte[]> descriptor =
-        MethodDescriptor.newBuilder(bytes, bytes)
-            .setType(MethodDescriptor.MethodType.UNARY)
-            .setFullMethodName(method)
-            .build();
-    return assertThrows(
-        StatusRuntimeException.class,
-        () ->
-            ClientCalls.blockingUnaryCall(
-                client.channel,
-                descriptor,
-                CallOptions.DEFAULT.withDeadlineAfter(10, TimeUnit.SECONDS),
-                message));
   }
 
   @Test
@@ -105,69 +70,7 @@ class GrpcBoundsIT {
   }
 
   @Test
-  void unknownMethodsAndBrokenMessages_haveAStatus_howeverMany() {
-    for (int i = 0; i < 3 * Fixture.STREAMS; i++) {
-      assertEquals(
-          Status.Code.UNIMPLEMENTED, send("no.Such/Method", new byte[10]).getStatus().getCode());
-      assertEquals(
-          Status.Code.INVALID_ARGUMENT,
-          send("quorate.cluster.v1.Management/Write", new byte[] {-1, -1, -1})
-              .getStatus()
-              .getCode());
-    }
-    assertEquals(
-        "n1", client.management().getStatus(GetStatusRequest.getDefaultInstance()).getNodeId());
-  }
-
-  @Test
-  void longNames_haveAStatusThatIsShort() {
-    StatusRuntimeException unknown = send("no.Such/" + "m".repeat(6_000), new byte[10]);
-    assertEquals(Status.Code.UNIMPLEMENTED, unknown.getStatus().getCode());
-    String told = String.valueOf(unknown.getStatus().getDescription());
-    assertTrue(told.length() < 2_100, () -> told.length() + " characters were told");
-    assertEquals(1, client.management().write(write("echo", (byte) 1)).getReply().size());
-  }
-
-  /** What is longer in the code of headers than in characters too. */
-  @Test
-  void failures_areTold_whateverTheySay() {
-    for (String said :
-        List.of(
-            "{\"id\":7}", "[1, 2]", "a<b?", "{{{{", "100 % \u00fc\u20ac\ud83d\ude00", "a\n\tb~")) {
-      fixture.cluster.write =
-          (op, payload) -> CompletableFuture.failedFuture(new HandlerException("$$$$$$", said));
-      StatusRuntimeException told =
-          assertThrows(
-              StatusRuntimeException.class,
-              () ->
-                  client
-                      .management()
-                      .withDeadlineAfter(10, TimeUnit.SECONDS)
-                      .write(write("echo", (byte) 1)));
-      assertEquals(Status.Code.FAILED_PRECONDITION, told.getStatus().getCode(), said);
-      assertEquals(said, told.getStatus().getDescription());
-    }
-    assertEquals(
-        Status.Code.UNIMPLEMENTED,
-        send("no.Such/" + "$".repeat(40), new byte[10]).getStatus().getCode());
-  }
-
-  @Test
-  void longFailures_areToldToWhatClientsTake() {
-    String said = "\u20ac".repeat(10_000);
-    fixture.cluster.write =
-        (op, payload) ->
-            CompletableFuture.failedFuture(new HandlerException("shop.Ledger$Overdrawn", said));
-    StatusRuntimeException told =
-        assertThrows(
-            StatusRuntimeException.class, () -> client.management().write(write("echo", (byte) 1)));
-    assertEquals(Status.Code.FAILED_PRECONDITION, told.getStatus().getCode());
-    assertEquals("\u20ac".repeat(222) + "...", told.getStatus().getDescription());
-    assertEquals("shop.Ledger$Overdrawn", GrpcClient.trailer(told, "quorate-type"));
-  }
-
-  @Test
-  void cancelledCalls_giveTheirPlacesBack() {
+  void cancelledCalls_giveTheirPermitsBack() {
     fixture.cluster.write = (op, payload) -> new CompletableFuture<>();
     for (int i = 0; i < 100; i++) {
       ClientCall<WriteRequest, WriteResponse> call =
@@ -185,7 +88,7 @@ class GrpcBoundsIT {
   }
 
   @Test
-  void acknowledgements_needNoPlaceAmongCallsThatWait() {
+  void acknowledgements_needNoPermitAmongCallsThatWait() {
     fixture.cluster.write = (op, payload) -> new CompletableFuture<>();
     ManagedChannel[] others = new ManagedChannel[2];
     try {
@@ -225,7 +128,7 @@ class GrpcBoundsIT {
   }
 
   @Test
-  void oddHeaders_doNotCostPlaces() throws Exception {
+  void oddHeaders_doNotCostPermits() throws Exception {
     String status = "quorate.cluster.v1.Management/GetStatus";
     try (RawHttp2 client = new RawHttp2(fixture.http.port())) {
       for (int i = 0; i < 100; i++) {

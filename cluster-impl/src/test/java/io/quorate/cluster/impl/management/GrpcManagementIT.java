@@ -48,7 +48,7 @@ class GrpcManagementIT {
   }
 
   @Test
-  void status_isWhatHttpTells() {
+  void status_isWhatHttpReports() {
     GetStatusResponse status = client.management().getStatus(GetStatusRequest.getDefaultInstance());
     assertEquals("n1", status.getLeaderId());
     assertEquals("127.0.0.1:9520", status.getLeaderAddress());
@@ -136,8 +136,8 @@ class GrpcManagementIT {
   }
 
   @Test
-  void whatIsNobodysBusiness_isNotTold() {
-    try (LogLines log = new LogLines("io.quorate.cluster.impl.management.net.GrpcProblems")) {
+  void whatIsNobodysBusiness_isNotReported() {
+    try (LogLines log = new LogLines("io.quorate.cluster.impl.management.net.GrpcErrorMapper")) {
       for (boolean later : new boolean[] {true, false}) {
         fixture.cluster.write =
             (op, payload) -> {
@@ -147,13 +147,14 @@ class GrpcManagementIT {
               }
               throw failure;
             };
-        StatusRuntimeException told =
+        StatusRuntimeException reported =
             assertThrows(
                 StatusRuntimeException.class, () -> client.management().write(write("break")));
-        assertFailure(told, Status.Code.INTERNAL, "INTERNAL", null);
+        assertFailure(reported, Status.Code.INTERNAL, "INTERNAL", null);
         assertEquals(
-            "the call failed inside node n1; its log says why", told.getStatus().getDescription());
-        String trailers = String.valueOf(told.getTrailers());
+            "the call failed inside node n1; its log says why",
+            reported.getStatus().getDescription());
+        String trailers = String.valueOf(reported.getTrailers());
         assertFalse(trailers.contains("x.Y") || trailers.contains("Exception"), trailers);
       }
       assertEquals(2, log.lines().size());

@@ -182,7 +182,7 @@ class HttpManagementIT {
   }
 
   @Test
-  void whatIsNobodysBusiness_isNotTold() throws Exception {
+  void whatIsNobodysBusiness_isNotReported() throws Exception {
     String write = "{\"op\":\"break\"}";
     try (LogLines log = new LogLines(ErrorMapper.class.getName())) {
       for (boolean later : new boolean[] {true, false}) {
@@ -215,7 +215,7 @@ class HttpManagementIT {
   }
 
   @Test
-  void pagesOfOtherSites_areNotToldThatTheyMayRead() throws Exception {
+  void pagesOfOtherSites_areNotReportedThatTheyMayRead() throws Exception {
     for (String method : new String[] {"GET", "OPTIONS"}) {
       String answer =
           RawHttp.exchange(

@@ -30,7 +30,7 @@ class MemberChangesTest {
       new MemberChanges(Clock.fixed(Instant.parse("2026-11-01T10:20:30.400Z"), ZoneOffset.UTC));
 
   @Test
-  void changes_areNumbered_andToldOnce() {
+  void changes_areNumbered_andReportedOnce() {
     changes.note(new MemberJoined(N2));
     changes.note(new ElectionStarted(3));
     changes.note(new LeaderChanged(Optional.empty(), Optional.of("n2"), 3));
@@ -43,9 +43,9 @@ class MemberChangesTest {
             "{number=3, time=2026-11-01T10:20:30.400Z, change=configuration, voters=[n1, n2],"
                 + " listeners=[]}",
             "{number=4, time=2026-11-01T10:20:30.400Z, change=failed, id=n2, addr=127.0.0.1:9521}"),
-        told(0));
-    assertEquals(1, told(3).size());
-    assertEquals(List.of(), told(4));
+        changesAfter(0));
+    assertEquals(1, changesAfter(3).size());
+    assertEquals(List.of(), changesAfter(4));
     assertEquals(4L, changes.after(4).get("lastChange"));
   }
 
@@ -54,11 +54,11 @@ class MemberChangesTest {
     for (int i = 0; i < 1_000; i++) {
       changes.note(new MemberJoined(N2));
     }
-    assertEquals(256, told(0).size());
+    assertEquals(256, changesAfter(0).size());
     assertEquals(1_000L, changes.after(0).get("lastChange"));
   }
 
-  private List<String> told(long after) {
+  private List<String> changesAfter(long after) {
     return ((List<?>) changes.after(after).get("changes")).stream().map(String::valueOf).toList();
   }
 }

@@ -132,7 +132,7 @@ class OpenCallsIT {
   }
 
   @Test
-  void callsBeyondAConnectionsOwn_areRefused_andOthersTakeTheirPlace() throws Exception {
+  void callsBeyondAConnectionsOwn_areRefused_andOthersTakeTheirPermit() throws Exception {
     try (RawHttp2 stranger = new RawHttp2(fixture.http.port())) {
       int beyond = 2 * Fixture.OPEN_CALLS + 1;
       for (int stream = 1; stream < beyond; stream += 2) {
@@ -151,7 +151,7 @@ class OpenCallsIT {
   }
 
   @Test
-  void longestNameThatIsRead_isToldToBeUnknown() {
+  void longestNameThatIsRead_isReportedToBeUnknown() {
     Status refused =
         status(
             () ->

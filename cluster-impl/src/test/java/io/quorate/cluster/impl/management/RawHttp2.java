@@ -225,8 +225,8 @@ final class RawHttp2 implements Closeable {
     while (true) {
       Frame frame = next();
       if (frame.type() == HEADERS) {
-        int told = status(frame);
-        status = frame.stream() == stream && told > 0 ? told : status;
+        int reported = status(frame);
+        status = frame.stream() == stream && reported > 0 ? reported : status;
       }
       if (frame.stream() == stream) {
         if (frame.type() == DATA) {

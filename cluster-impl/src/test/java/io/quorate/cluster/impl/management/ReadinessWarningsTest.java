@@ -34,12 +34,16 @@ class ReadinessWarningsTest {
   }
 
   private Map<String, Object> ready(int status) {
-    Dispatcher dispatcher =
-        new Dispatcher(
-            fixture.service, fixture.json, fixture.streams(), new Semaphore(4), Fixture.guard());
+    HttpRouter router =
+        new HttpRouter(
+            fixture.service,
+            fixture.json,
+            fixture.streams(),
+            new Semaphore(4),
+            Fixture.authorizer());
     Reply reply =
         (Reply)
-            dispatcher.handle(
+            router.handle(
                 () ->
                     new Request(
                         "GET",
@@ -54,7 +58,7 @@ class ReadinessWarningsTest {
   }
 
   @Test
-  void endOfTheCertificate_isTold_andNothingElseIs() {
+  void endOfTheCertificate_isReported_andNothingElseIs() {
     fixture.cluster.warnings = List.of(MISSING, ENDED);
     assertEquals(List.of(ENDED), ready(200).get("warnings"));
     fixture.cluster.warnings = List.of(MISSING);

@@ -40,13 +40,13 @@ class FrameTest {
             NodeInfoCodec.encode(Infos.plain("n1")),
             Infos.plain("n1"),
             new Signed(new byte[] {3}, List.of(new byte[] {4}, new byte[0])));
-    int said = sent.said().length;
+    int encodedInfo = sent.encodedInfo().length;
     byte[] bytes = sent.encode();
     assertEquals(
         "0a%08x%s%s"
             .formatted(
-                said,
-                HexFormat.of().formatHex(sent.said()),
+                encodedInfo,
+                HexFormat.of().formatHex(sent.encodedInfo()),
                 "000000010300000002000000010400000000"),
         hex(sent));
     Frame.SignedAnnounce read = (Frame.SignedAnnounce) Frame.decode(bytes, 0, bytes.length);
@@ -55,7 +55,7 @@ class FrameTest {
       int cut = length;
       assertThrows(MalformedFrameException.class, () -> Frame.decode(bytes, 0, cut));
     }
-    for (int at : List.of(1, 5, 5 + said, 10 + said, 14 + said)) {
+    for (int at : List.of(1, 5, 5 + encodedInfo, 10 + encodedInfo, 14 + encodedInfo)) {
       byte[] changed = bytes.clone();
       changed[at] = (byte) 0x7f;
       assertThrows(

@@ -120,16 +120,16 @@ class ImpostorIT {
     Address speaker = org.jgroups.util.UUID.randomUUID();
     Address other = org.jgroups.util.UUID.randomUUID();
     NodeInfo info = Infos.plain("n2");
-    Frame.SignedAnnounce said = (Frame.SignedAnnounce) theirs.of(speaker, info);
-    assertEquals(Optional.of(info), ours.read(speaker, said));
-    assertEquals(Optional.empty(), ours.read(other, said), "from another address");
+    Frame.SignedAnnounce encodedInfo = (Frame.SignedAnnounce) theirs.of(speaker, info);
+    assertEquals(Optional.of(info), ours.read(speaker, encodedInfo));
+    assertEquals(Optional.empty(), ours.read(other, encodedInfo), "from another address");
     byte[] changed = NodeInfoCodec.encode(info.withAddresses("10.0.0.9:1", "10.0.0.9:2"));
     assertEquals(
         Optional.empty(),
         ours.read(
             speaker,
             new Frame.SignedAnnounce(
-                changed, NodeInfoCodec.decode(ByteBuffer.wrap(changed)), said.signed())));
+                changed, NodeInfoCodec.decode(ByteBuffer.wrap(changed)), encodedInfo.signed())));
     assertEquals(Optional.empty(), ours.read(speaker, new Frame.Announce(info)), "not signed");
     Announcements elsewhere = new Announcements("other", Optional.of(second));
     assertEquals(

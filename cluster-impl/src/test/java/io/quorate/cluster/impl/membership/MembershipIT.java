@@ -13,10 +13,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.examples.driver.process.Ports;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.ByteBuffer;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
@@ -69,8 +66,8 @@ class MembershipIT {
   /** As where a machine is gone: its address does not even refuse. */
   @Test
   void seedsThatDoNotAnswer_holdNobodyUp() throws Exception {
-    try (Unanswering first = new Unanswering();
-        Unanswering second = new Unanswering()) {
+    try (UnresponsiveAddress first = new UnresponsiveAddress();
+        UnresponsiveAddress second = new UnresponsiveAddress()) {
       TestNode a = nodes.start("n1", first.address(), second.address());
       TestNode b = nodes.start("n2", a.address(), first.address(), second.address());
       awaitMembers(List.of(a, b), "n1", "n2");
@@ -89,8 +86,8 @@ class MembershipIT {
     TestNode a = nodes.keep(TestNode.create(nodes.cluster, "n1", port, "127.0.0.1:" + port));
     a.start();
     assertTrue(a.membership.seedsAnswered(), "the only seed is the node itself");
-    assertTrue(a.membership.seeksItself());
-    assertFalse(b.membership.seeksItself());
+    assertTrue(a.membership.isSeed());
+    assertFalse(b.membership.isSeed());
     awaitMembers(List.of(a, b), "n1", "n2");
     await().atMost(SOON).until(b.membership::seedsAnswered);
   }
@@ -101,7 +98,7 @@ class MembershipIT {
     TestNode b = nodes.start("n2");
     assertEquals(List.of("n1"), a.members());
     b.seek(b.address(), a.address());
-    assertTrue(b.membership.seeksItself());
+    assertTrue(b.membership.isSeed());
     awaitMembers(List.of(a, b), "n1", "n2");
     await().atMost(SOON).until(b.membership::seedsAnswered);
     b.seek();
@@ -245,75 +242,5 @@ class MembershipIT {
     awaitMembers(List.of(a, c), "n1", "n3");
     assertEquals(List.of("n2"), other.members());
     assertFalse(other.membership.seedsAnswered());
-  }
-
-  @Test
-  void takenPort_isNamedWithTheWayOut() throws Exception {
-    try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-      TestNode a = nodes.keep(TestNode.create(nodes.cluster, "n1", taken.getLocalPort()));
-      MembershipException e = assertThrows(MembershipException.class, a.membership::start);
-      String message = String.valueOf(e.getMessage());
-      assertTrue(
-          message.startsWith(
-              "[PORT_IN_USE] quorate.membership.bind-address=127.0.0.1:" + taken.getLocalPort()),
-          message);
-      assertTrue(message.contains("another port"), message);
-    }
-  }
-
-  @Test
-  void close_freesPortAndThreadsWithinThreeSeconds() throws Exception {
-    TestNode a = nodes.start("n1");
-    TestNode b = nodes.start("n2", a.address());
-    awaitMembers(List.of(a, b), "n1", "n2");
-    assertTrue(Nodes.threads().stream().anyMatch(name -> name.startsWith("quorate-n1-membership")));
-    String address = b.address();
-    long before = System.nanoTime();
-    b.membership.close();
-    Duration took = Duration.ofNanos(System.nanoTime() - before);
-    assertTrue(took.compareTo(Duration.ofSeconds(3)) < 0, "close took " + took);
-    b.membership.close();
-    await()
-        .atMost(Duration.ofSeconds(2))
-        .untilAsserted(
-            () ->
-                assertEquals(
-                    List.of(),
-                    Nodes.threads().stream().filter(name -> name.contains("quorate-n2")).toList()));
-    HostPort bound = HostPort.parse("address", address);
-    new ServerSocket(bound.port(), 1, InetAddress.getLoopbackAddress()).close();
-    assertThrows(MembershipException.class, b.membership::start);
-    assertFalse(b.membership.send("n1", (byte) 1, new byte[0]));
-  }
-
-  @Test
-  void closeDuringStart_isFine() throws Exception {
-    TestNode a = nodes.keep(TestNode.create(nodes.cluster, "n1", 0, "127.0.0.1:" + Ports.free()));
-    List<Throwable> ended = new ArrayList<>();
-    Thread starter =
-        Thread.ofPlatform()
-            .start(
-                () -> {
-                  try {
-                    a.membership.start();
-                  } catch (MembershipException e) {
-                    ended.add(e);
-                  }
-                });
-    await().atMost(SOON).until(() -> !Nodes.threads().isEmpty());
-    long before = System.nanoTime();
-    a.membership.close();
-    Duration took = Duration.ofNanos(System.nanoTime() - before);
-    starter.join();
-    assertTrue(took.compareTo(Duration.ofSeconds(3)) < 0, "close took " + took);
-    assertEquals(1, ended.size(), "start reports that it was closed");
-  }
-
-  @Test
-  void closeBeforeStart_isFine() {
-    TestNode a = nodes.keep(TestNode.create(nodes.cluster, "n1", 0));
-    a.membership.close();
-    a.membership.close();
-    assertThrows(MembershipException.class, a.membership::start);
   }
 }

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** Writes down what it hears and whether it ever heard two things at once. */
+/** Records events, and whether two were ever delivered concurrently. */
 final class Recorder implements MembershipListener {
   private final List<String> log = new CopyOnWriteArrayList<>();
   private final List<String> threads = new CopyOnWriteArrayList<>();

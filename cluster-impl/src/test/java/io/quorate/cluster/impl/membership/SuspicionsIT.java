@@ -31,7 +31,7 @@ class SuspicionsIT {
     awaitMembers(List.of(a, b, c), "n1", "n2", "n3");
     // While they find each other, one may reject the other's connection.
     long before = suspicions(List.of(a, b, c));
-    try (Chatter chatter = new Chatter(List.of(a, b, c))) {
+    try (MessageLoad chatter = new MessageLoad(List.of(a, b, c))) {
       for (int round = 0; round < 10; round++) {
         a.membership.renew();
         chatter.awaitMore(50);
@@ -56,7 +56,7 @@ class SuspicionsIT {
     TestNode c = nodes.start(TestNode.hasty(nodes.cluster, "n3", blink, a.address()));
     List<TestNode> all = List.of(a, b, c);
     awaitMembers(all, "n1", "n2", "n3");
-    try (Chatter chatter = new Chatter(all)) {
+    try (MessageLoad chatter = new MessageLoad(all)) {
       for (int round = 0; round < 10; round++) {
         all.forEach(node -> node.membership.renew());
         chatter.awaitMore(50);

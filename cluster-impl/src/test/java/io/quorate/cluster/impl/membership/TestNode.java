@@ -44,18 +44,18 @@ final class TestNode implements AutoCloseable {
 
   /** A suspected member has this long to answer. */
   static TestNode hasty(String cluster, String id, Duration verifyTimeout, String... seeds) {
-    MembershipSettings given = settings(cluster, Infos.plain(id), 0);
+    MembershipSettings defaults = settings(cluster, Infos.plain(id), 0);
     Recorder events = new Recorder();
     return new TestNode(
             new MembershipSettings(
-                given.clusterName(),
-                given.nodeId(),
-                given.bindHost(),
-                given.bindPort(),
+                defaults.clusterName(),
+                defaults.nodeId(),
+                defaults.bindHost(),
+                defaults.bindPort(),
                 null,
                 0,
-                given.joinTimeout(),
-                given.suspicionTimeout(),
+                defaults.joinTimeout(),
+                defaults.suspicionTimeout(),
                 verifyTimeout),
             Infos.plain(id),
             events,
@@ -87,10 +87,10 @@ final class TestNode implements AutoCloseable {
   TestNode seek(String... seeds) {
     Set<InetSocketAddress> addresses =
         Arrays.stream(seeds)
-            .map(seed -> HostPort.parse("seed", seed))
+            .map(seed -> AnnouncedAddress.parse("seed", seed))
             .map(seed -> new InetSocketAddress(seed.host(), seed.port()))
             .collect(Collectors.toSet());
-    membership.seek(new Seeds(addresses, Set.of(seeds), true));
+    membership.setSeeds(new Seeds(addresses, Set.of(seeds), true));
     return this;
   }
 

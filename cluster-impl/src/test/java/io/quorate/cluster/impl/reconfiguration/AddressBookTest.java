@@ -11,7 +11,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.quorate.cluster.HostPort;
 import io.quorate.cluster.RaftRole;
 import io.quorate.cluster.impl.consensus.Peer;
-import io.quorate.cluster.impl.consensus.PeerAddresses.Whereabouts;
+import io.quorate.cluster.impl.consensus.PeerAddresses.Location;
 import io.quorate.cluster.impl.consensus.RaftView;
 import io.quorate.cluster.impl.format.AddressFile;
 import io.quorate.cluster.impl.membership.NodeInfo;
@@ -33,7 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 class AddressBookTest {
   private static final Peer PEER = new Peer("n1", "a", true);
-  private static final Whereabouts NOWHERE = new Whereabouts(false, List.of());
+  private static final Location NOWHERE = new Location(false, List.of());
 
   @TempDir private Path directory;
   private final Map<String, NodeInfo> seen = new HashMap<>();
@@ -76,8 +76,8 @@ class AddressBookTest {
         List.of(peers));
   }
 
-  private static Whereabouts at(boolean seen, String address) {
-    return new Whereabouts(seen, List.of(HostPort.parse(address)));
+  private static Location at(boolean seen, String address) {
+    return new Location(seen, List.of(HostPort.parse(address)));
   }
 
   @Test
@@ -85,7 +85,7 @@ class AddressBookTest {
     AddressBook book = book();
     see("n1", "a", "127.0.0.1:1");
     assertEquals(at(true, "127.0.0.1:1"), book.locate("n1", "a"));
-    book.look(configured(PEER));
+    book.refresh(configured(PEER));
     seen.clear();
     assertEquals(at(false, "127.0.0.1:1"), book.locate("n1", "a"));
     assertEquals("127.0.0.1:1", book().address(PEER));
@@ -102,10 +102,10 @@ class AddressBookTest {
   @Test
   void given_holdsUntilItIsSeenElsewhere() {
     AddressBook book = book();
-    book.given("n1", "a", "127.0.0.1:1");
+    book.setAddress("n1", "a", "127.0.0.1:1");
     assertEquals(at(false, "127.0.0.1:1"), book.locate("n1", "a"));
     see("n1", "a", "127.0.0.1:2");
-    book.look(configured(PEER));
+    book.refresh(configured(PEER));
     seen.clear();
     assertEquals(at(false, "127.0.0.1:2"), book.locate("n1", "a"));
   }
@@ -113,10 +113,10 @@ class AddressBookTest {
   @Test
   void whoIsConfiguredNoLonger_isForgotten() {
     AddressBook book = book();
-    book.given("n1", "a", "127.0.0.1:1");
-    book.look(RaftView.NONE);
+    book.setAddress("n1", "a", "127.0.0.1:1");
+    book.refresh(RaftView.NONE);
     assertEquals(at(false, "127.0.0.1:1"), book.locate("n1", "a"));
-    book.look(configured(new Peer("n2", "b", true)));
+    book.refresh(configured(new Peer("n2", "b", true)));
     assertEquals(NOWHERE, book.locate("n1", "a"));
   }
 
@@ -140,9 +140,9 @@ class AddressBookTest {
     Files.createSymbolicLink(directory.resolve("addresses.tmp"), Path.of("/dev/full"));
     AddressBook book = book();
     see("n1", "a", "127.0.0.1:1");
-    book.look(configured(PEER));
+    book.refresh(configured(PEER));
     assertFalse(Files.exists(file));
-    book.look(configured(PEER));
+    book.refresh(configured(PEER));
     assertTrue(Files.readString(file).contains("127.0.0.1:1"));
   }
 }

@@ -21,12 +21,12 @@ import org.junit.jupiter.api.Test;
 class ConfigChangeQueueTest {
   private static final int MAX_WAITING = 16;
 
-  private final ConfigChangeQueue turns = new ConfigChangeQueue();
+  private final ConfigChangeQueue queue = new ConfigChangeQueue();
   private final List<String> begun = new ArrayList<>();
 
   /** A change that tells when it begins, and ends with the given stage. */
-  private CompletableFuture<Void> take(String name, CompletableFuture<Void> end) {
-    return turns.take(
+  private CompletableFuture<Void> submit(String name, CompletableFuture<Void> end) {
+    return queue.submit(
         () -> {
           begun.add(name);
           return end;
@@ -37,9 +37,9 @@ class ConfigChangeQueueTest {
   void changes_begin_whenTheOneBeforeHasEnded_inTheOrderOfAsking() {
     CompletableFuture<Void> firstEnds = new CompletableFuture<>();
     CompletableFuture<Void> secondEnds = new CompletableFuture<>();
-    CompletableFuture<Void> first = take("first", firstEnds);
-    CompletableFuture<Void> second = take("second", secondEnds);
-    CompletableFuture<Void> third = take("third", CompletableFuture.completedFuture(null));
+    CompletableFuture<Void> first = submit("first", firstEnds);
+    CompletableFuture<Void> second = submit("second", secondEnds);
+    CompletableFuture<Void> third = submit("third", CompletableFuture.completedFuture(null));
     assertEquals(List.of("first"), begun);
 
     firstEnds.complete(null);
@@ -55,8 +55,8 @@ class ConfigChangeQueueTest {
   @Test
   void failedChange_letsTheNextOneGo_andFailsAlone() {
     CompletableFuture<Void> firstEnds = new CompletableFuture<>();
-    CompletableFuture<Void> first = take("first", firstEnds);
-    CompletableFuture<Void> second = take("second", CompletableFuture.completedFuture(null));
+    CompletableFuture<Void> first = submit("first", firstEnds);
+    CompletableFuture<Void> second = submit("second", CompletableFuture.completedFuture(null));
 
     firstEnds.completeExceptionally(new IllegalStateException("no quorum"));
     assertEquals("no quorum", failure(first).getMessage());
@@ -67,11 +67,11 @@ class ConfigChangeQueueTest {
   @Test
   void changeThatThrows_letsTheNextOneGo() {
     CompletableFuture<Void> first =
-        turns.take(
+        queue.submit(
             () -> {
               throw new IllegalStateException("not in the configuration");
             });
-    CompletableFuture<Void> second = take("second", CompletableFuture.completedFuture(null));
+    CompletableFuture<Void> second = submit("second", CompletableFuture.completedFuture(null));
     assertEquals("not in the configuration", failure(first).getMessage());
     assertMade(second);
   }
@@ -81,16 +81,16 @@ class ConfigChangeQueueTest {
     CompletableFuture<Void> firstEnds = new CompletableFuture<>();
     List<CompletableFuture<Void>> waiting = new ArrayList<>();
     for (int i = 0; i < MAX_WAITING; i++) {
-      waiting.add(take("change " + i, i == 0 ? firstEnds : new CompletableFuture<>()));
+      waiting.add(submit("change " + i, i == 0 ? firstEnds : new CompletableFuture<>()));
     }
-    CompletableFuture<Void> refused = take("refused", CompletableFuture.completedFuture(null));
+    CompletableFuture<Void> refused = submit("refused", CompletableFuture.completedFuture(null));
     MembershipChangeException refusal =
         assertInstanceOf(MembershipChangeException.class, failure(refused));
     assertEquals(Code.CHANGE_IN_PROGRESS, refusal.code());
     assertTrue(waiting.stream().noneMatch(CompletableFuture::isDone));
 
     firstEnds.complete(null);
-    assertFalse(take("accepted", CompletableFuture.completedFuture(null)).isDone());
+    assertFalse(submit("accepted", CompletableFuture.completedFuture(null)).isDone());
     assertEquals(List.of("change 0", "change 1"), begun);
   }
 

@@ -22,8 +22,8 @@ import org.junit.jupiter.api.Test;
 
 class RetryDelayTest {
   private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
-  private final RetryDelay pause = new RetryDelay(timer);
-  private final AtomicInteger looked = new AtomicInteger();
+  private final RetryDelay retryDelay = new RetryDelay(timer);
+  private final AtomicInteger checks = new AtomicInteger();
 
   @AfterEach
   void stop() {
@@ -32,16 +32,16 @@ class RetryDelayTest {
 
   @Test
   void until_endsWhenItHolds() throws Exception {
-    pause
-        .until(() -> looked.incrementAndGet() == 3, Duration.ofMinutes(1))
+    retryDelay
+        .until(() -> checks.incrementAndGet() == 3, Duration.ofMinutes(1))
         .get(20, TimeUnit.SECONDS);
-    assertEquals(3, looked.get());
+    assertEquals(3, checks.get());
   }
 
   @Test
   void close_endsWhatWaits() {
-    CompletableFuture<Void> waits = pause.until(() -> false, Duration.ofMinutes(1));
-    pause.close();
+    CompletableFuture<Void> waits = retryDelay.until(() -> false, Duration.ofMinutes(1));
+    retryDelay.close();
     timer.shutdownNow();
     ExecutionException e =
         assertThrows(ExecutionException.class, () -> waits.get(20, TimeUnit.SECONDS));
@@ -50,9 +50,9 @@ class RetryDelayTest {
 
   @Test
   void until_endsAtTheLimit_whatNeverHolds() throws Exception {
-    pause
-        .until(() -> looked.incrementAndGet() < 0, Duration.ofMillis(RetryDelay.MILLIS))
+    retryDelay
+        .until(() -> checks.incrementAndGet() < 0, Duration.ofMillis(RetryDelay.MILLIS))
         .get(20, TimeUnit.SECONDS);
-    assertTrue(looked.get() > 1);
+    assertTrue(checks.get() > 1);
   }
 }

@@ -48,7 +48,7 @@ class AccessTest {
   }
 
   @Test
-  void tokensThatCouldNotBeRead_areTriedAgain_andToldOncePerProblem() throws IOException {
+  void tokensThatCouldNotBeRead_areTriedAgain_andReportedOncePerProblem() throws IOException {
     Path file = write("ann viewer the-token-of-before");
     Access access =
         new Access(
@@ -101,7 +101,7 @@ class AccessTest {
   }
 
   @Test
-  void denialsBeyondTheFirst_areToldAtTheNextLook() {
+  void denialsBeyondTheFirst_areReportedAtTheNextRefresh() {
     Access access =
         new Access(ClusterConfig.of(Map.of("quorate.node-id", "n1")), Optional.empty(), Set::of);
     try (LogLines log = new LogLines("io.quorate.cluster.audit")) {
@@ -118,7 +118,7 @@ class AccessTest {
 
   /** Also what nobody foresaw: else the file would count as seen, and never be read again. */
   @Test
-  void anyFailureToRead_isTold_andTriedAgain() throws IOException {
+  void anyFailureToRead_isReported_andTriedAgain() throws IOException {
     Path file = write("ann viewer the-token-of-before");
     AtomicBoolean broken = new AtomicBoolean();
     Access access =
@@ -148,7 +148,7 @@ class AccessTest {
     Map<String, String> all = new HashMap<>(settings);
     all.put("quorate.node-id", "n1");
     return new Access(ClusterConfig.of(all), Optional.empty(), Set::of)
-        .takesFrom(new InetSocketAddress(host, 1));
+        .acceptsAddress(new InetSocketAddress(host, 1));
   }
 
   @Test

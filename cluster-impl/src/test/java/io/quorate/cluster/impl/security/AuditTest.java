@@ -99,7 +99,7 @@ class AuditTest {
 
   /** A burst of guesses that nothing follows. */
   @Test
-  void denialsThatWereNotTold_areTold_thoughNoOtherFollows() {
+  void denialsThatWereNotReported_areReported_thoughNoOtherFollows() {
     for (int i = 0; i < 1000; i++) {
       audit.denied("/10.0.0.1:5", "POST /join", "no");
     }

@@ -6,81 +6,18 @@ package io.quorate.cluster.impl.security;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.quorate.cluster.impl.LogLines;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.security.cert.X509Certificate;
-import java.time.Clock;
 import java.time.Duration;
-import java.time.Instant;
-import java.time.ZoneOffset;
-import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.Optional;
-import java.util.concurrent.atomic.AtomicBoolean;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
-class CredentialsTest {
-  private final Instant now = Instant.now().truncatedTo(ChronoUnit.SECONDS);
-  private final Instant end = now.plus(Duration.ofDays(10));
-
-  @TempDir Path directory;
-  private final CertificateAuthority authority =
-      CertificateAuthority.create("authority", now.minusSeconds(60), end);
-
-  @BeforeEach
-  void trust() throws IOException {
-    PemOutput.certificates(file("ca.pem"), List.of(authority.certificate()));
-  }
-
-  private Path file(String name) {
-    return directory.resolve(name);
-  }
-
-  private CertificateRequest node(String cluster, String id) {
-    return CertificateRequest.node(
-        cluster, id, List.of("host.example"), List.of("10.0.0.1"), now.minusSeconds(60), end);
-  }
-
-  private void write(CertificateAuthority.Issued issued, String password) throws IOException {
-    PemOutput.certificates(file("n1.pem"), List.of(issued.certificate()));
-    PemOutput.key(file("n1.key"), issued.key(), password);
-  }
-
-  private TlsSettings settings(String password) {
-    return new TlsSettings(
-        "bank",
-        "n1",
-        file("ca.pem"),
-        file("n1.pem"),
-        file("n1.key"),
-        password,
-        Optional.empty(),
-        true,
-        false);
-  }
-
-  private Tls tls(String password) {
-    return new Tls(settings(password), Clock.fixed(now, ZoneOffset.UTC));
-  }
-
-  private void refused(String password, String words) {
-    BadCredentialsException bad = assertThrows(BadCredentialsException.class, () -> tls(password));
-    assertTrue(bad.getMessage().contains(words), bad.getMessage());
-    assertTrue(bad.getMessage().contains("quorate.tls."), bad.getMessage());
-    assertTrue(bad.getMessage().contains(directory.toString()), bad.getMessage());
-  }
-
+class CredentialsTest extends CredentialsFixture {
   @Test
   void ownCertificate_isTaken() throws IOException {
     write(authority.issue(node("bank", "n1")), "");
@@ -177,108 +114,6 @@ class CredentialsTest {
     Files.writeString(
         file("n1.key"), "-----BEGIN PRIVATE KEY-----\nAAAA\n-----END PRIVATE KEY-----\n");
     refused("", "n1.key");
-  }
-
-  @Test
-  void replacedFiles_areReadAgain_andBadOnesChangeNothing() throws IOException {
-    write(authority.issue(node("bank", "n1")), "");
-    Tls tls = tls("");
-    tls.refresh();
-    assertEquals(1, tls.generation());
-    Files.writeString(file("n1.pem"), "half a file");
-    tls.refresh();
-    assertEquals(1, tls.generation());
-    assertTrue(tls.warnings(Duration.ZERO).get(0).contains("the certificates before stay in use"));
-    write(authority.issue(node("bank", "n1")), "");
-    tls.refresh();
-    assertEquals(2, tls.generation());
-    assertEquals(List.of(), tls.warnings(Duration.ZERO));
-  }
-
-  /** Its files do not change when its time comes. */
-  @Test
-  void certificateOfLater_isInUseOnceItsTimeHasCome_andToldOnce() throws IOException {
-    MovedClock clock = new MovedClock(now.minusSeconds(90));
-    write(
-        authority.issue(
-            CertificateRequest.node(
-                "bank", "n1", List.of(), List.of(), now.minusSeconds(120), end)),
-        "");
-    try (LogLines log = new LogLines(Tls.class.getName())) {
-      Tls tls = new Tls(settings(""), clock);
-      write(authority.issue(node("bank", "n1")), "");
-      for (int i = 0; i < 3; i++) {
-        tls.refresh();
-      }
-      assertEquals(1, tls.generation());
-      assertTrue(tls.problem().orElseThrow().contains("is not valid before"), tls.problem()::get);
-      assertEquals(1, log.take().size());
-      clock.moveTo(now);
-      tls.refresh();
-      tls.refresh();
-      assertEquals(2, tls.generation());
-      assertEquals(Optional.empty(), tls.problem());
-      assertEquals(1, log.take().size());
-    }
-  }
-
-  /** Also what nobody foresaw: else the files would count as seen, and never be read again. */
-  @Test
-  void anyFailureToRead_isTold_andTriedAgain() throws IOException {
-    write(authority.issue(node("bank", "n1")), "");
-    AtomicBoolean broken = new AtomicBoolean();
-    Clock clock =
-        new MovedClock(now) {
-          @Override
-          public Instant instant() {
-            if (broken.get()) {
-              throw new IllegalStateException("out of order");
-            }
-            return super.instant();
-          }
-        };
-    Tls tls = new Tls(settings(""), clock);
-    write(authority.issue(node("bank", "n1")), "");
-    broken.set(true);
-    tls.refresh();
-    assertTrue(tls.problem().orElseThrow().contains("out of order"), tls.problem()::get);
-    assertEquals(1, tls.generation());
-    broken.set(false);
-    tls.refresh();
-    assertEquals(2, tls.generation());
-    assertEquals(Optional.empty(), tls.problem());
-  }
-
-  /** Whatever is in a file: the next good one is read. */
-  @ParameterizedTest
-  @ValueSource(
-      strings = {
-        "-----BEGIN CERTIFICATE-----\n!!!! no base64 !!!!\n-----END CERTIFICATE-----\n",
-        "-----BEGIN CERTIFICATE-----\nAAAA\n-----END CERTIFICATE-----\n",
-        "-----BEGIN CERTIFICATE-----\nMIIB\n",
-        "-----BEGIN X509 CRL-----\nMIIB\n-----END X509 CRL-----\n",
-        """
-        -----BEGIN RSA PRIVATE KEY-----
-        Proc-Type: 4,ENCRYPTED
-        DEK-Info: AES-128-CBC
-
-        AAAA
-        -----END RSA PRIVATE KEY-----
-        """
-      })
-  void damagedFiles_areTold_andDoNotEndTheLooking(String text) throws IOException {
-    write(authority.issue(node("bank", "n1")), "");
-    Tls tls = tls("");
-    for (String name : List.of("ca.pem", "n1.pem", "n1.key")) {
-      String before = Files.readString(file(name));
-      Files.writeString(file(name), text);
-      tls.refresh();
-      String warning = tls.warnings(Duration.ZERO).get(0);
-      assertTrue(warning.contains(file(name).toString()), warning);
-      Files.writeString(file(name), before + "\n");
-      tls.refresh();
-      assertEquals(List.of(), tls.warnings(Duration.ZERO), name);
-    }
   }
 
   /** Java reads no name of a certificate with a URI whose host ends with a dot. */

@@ -30,7 +30,7 @@ class DenialLimitTest {
   }
 
   @Test
-  void aBurstIsLookedAt_thenSoManyASecond() {
+  void aBurstIsAdmitted_thenSoManyASecond() {
     assertEquals(DenialLimit.BURST, deniedUntilRefused("a"));
     nanos.addAndGet(TimeUnit.SECONDS.toNanos(1));
     assertEquals(DenialLimit.RATE, deniedUntilRefused("a"));

@@ -29,7 +29,7 @@ class NodeCertificatesTest {
 
   private static NodeCertificates nodes(Optional<String> shared) {
     Path none = Path.of("");
-    ConfiguredPeers incumbents =
+    ConfiguredPeers configuredPeers =
         new ConfiguredPeers() {
           @Override
           public boolean self() {
@@ -52,7 +52,7 @@ class NodeCertificatesTest {
           }
         };
     return new NodeCertificates(
-        new TlsSettings("bank", "n1", none, none, none, "", shared, true, false), incumbents);
+        new TlsSettings("bank", "n1", none, none, none, "", shared, true, false), configuredPeers);
   }
 
   private X509Certificate certificate(String name, List<String> dns, String... uris) {

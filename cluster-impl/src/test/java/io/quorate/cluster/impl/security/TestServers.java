@@ -29,11 +29,11 @@ public final class TestServers {
         authority.issue(
             CertificateRequest.node("cluster", "api", List.of(), List.of(address), begin, end));
     Credentials own =
-        new Credentials(1, issued.key(), List.of(issued.certificate()), new TrustsAll());
+        new Credentials(1, issued.key(), List.of(issued.certificate()), new InsecureTrustManager());
     SSLContext context = SSLContext.getInstance(Tls.PROTOCOL);
     context.init(
         new KeyManager[] {new LiveKeyManager(() -> own, alias -> own)},
-        new TrustManager[] {new TrustsAll()},
+        new TrustManager[] {new InsecureTrustManager()},
         null);
     return context;
   }

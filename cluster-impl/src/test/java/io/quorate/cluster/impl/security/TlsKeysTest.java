@@ -50,7 +50,7 @@ class TlsKeysTest {
         1,
         shown.getPrivate(),
         List.of(authority.issue(node, certified).certificate()),
-        new TrustsAll());
+        new InsecureTrustManager());
   }
 
   private static String refusal(Credentials credentials) {
@@ -83,7 +83,7 @@ class TlsKeysTest {
     SSLContext context = SSLContext.getInstance(Tls.PROTOCOL);
     context.init(
         new KeyManager[] {new LiveKeyManager(() -> own, alias -> own)},
-        new TrustManager[] {new TrustsAll()},
+        new TrustManager[] {new InsecureTrustManager()},
         null);
     SSLEngine client = context.createSSLEngine();
     SSLEngine server = context.createSSLEngine();

@@ -70,7 +70,7 @@ class TokensTest {
         "ann viewer short              | shorter than 16 characters",
         "ann viewer sha256:12          | 64 hexadecimal digits"
       })
-  void badLine_isToldWithoutItsToken(String line, String words) {
+  void badLine_isReportedWithoutItsToken(String line, String words) {
     BadCredentialsException bad = assertThrows(BadCredentialsException.class, () -> tokens(line));
     assertTrue(bad.getMessage().contains(words), bad.getMessage());
     assertTrue(bad.getMessage().contains("quorate.security.tokens-file"), bad.getMessage());

@@ -79,7 +79,7 @@ class TopicFormatsTest extends TopicTableFixture {
   @Test
   void tableWithRegistrations_isSavedAsEver_andLoads() throws IOException {
     table.watchSubscribers(500);
-    table.noteRegistrations();
+    table.numberRegistrations();
     fill();
     byte[] saved = save(table);
     assertEquals(3, table.capture().version());
@@ -101,7 +101,7 @@ class TopicFormatsTest extends TopicTableFixture {
   @Test
   void pause_isSaved_andEndsWithItsSubscriptionOrASnapshotWithoutIt() throws IOException {
     table.watchSubscribers(500);
-    table.noteRegistrations();
+    table.numberRegistrations();
     fill();
     apply(new TopicCommand.SetPaused("n1", List.of("s", "not-registered")));
     apply(new TopicCommand.SetPaused("n2", List.of()));
@@ -119,7 +119,7 @@ class TopicFormatsTest extends TopicTableFixture {
   @Test
   void numbersGoOn_afterASnapshot_andEndWithAnOlderOne() throws IOException {
     table.watchSubscribers(500);
-    table.noteRegistrations();
+    table.numberRegistrations();
     fill();
     byte[] saved = save(table);
     TopicTable loaded = load(saved, 3);

@@ -25,8 +25,8 @@ class BatcherTest {
   private static final OperationKey KEY = new OperationKey("h", "o", 1, (byte) 2);
   private final List<byte[]> frames = new ArrayList<>();
   private final List<CompletableFuture<Long>> submitted = new ArrayList<>();
-  private final HandScheduler scheduler = new HandScheduler();
-  private final CompletionGate handOut = new CompletionGate(scheduler);
+  private final ManualScheduler scheduler = new ManualScheduler();
+  private final CompletionGate gate = new CompletionGate(scheduler);
   private final Batcher batcher = batcher(4, 10_000, 1);
 
   private Batcher batcher(int commands, int bytes, int inFlight) {
@@ -47,13 +47,22 @@ class BatcherTest {
         Runnable::run,
         new NodeCounters(),
         idle,
-        handOut);
+        gate);
   }
 
-  private static final class RecordingTicket implements BatchCallback {
+  private static final class RecordingCommand extends QueuedCommand {
     boolean withdrawn;
     boolean claimed;
     String failure = "";
+
+    RecordingCommand(long sequence, int size) {
+      super(1, sequence, KEY, null, null, new byte[size]);
+    }
+
+    @Override
+    long acknowledgedBelow() {
+      return 1;
+    }
 
     @Override
     public boolean claim() {
@@ -67,22 +76,10 @@ class BatcherTest {
     }
   }
 
-  private RecordingTicket offer(Batcher to, long sequence, int size) {
-    RecordingTicket ticket = new RecordingTicket();
-    SessionHandle session =
-        new SessionHandle() {
-          @Override
-          public long id() {
-            return 1;
-          }
-
-          @Override
-          public long acknowledgedBelow() {
-            return 1;
-          }
-        };
-    to.offer(new QueuedCommand(session, sequence, KEY, null, null, new byte[size], ticket));
-    return ticket;
+  private RecordingCommand offer(Batcher to, long sequence, int size) {
+    RecordingCommand command = new RecordingCommand(sequence, size);
+    to.offer(List.of(command));
+    return command;
   }
 
   private static int commands(byte[] frame) {
@@ -180,18 +177,18 @@ class BatcherTest {
 
   @Test
   void whileOutcomesAreHandedOut_nothingLeaves_soThatTheirCallersJoin() {
-    handOut.begin();
+    gate.begin();
     offer(batcher, 1, 10);
     offer(batcher, 2, 10);
     assertEquals(0, frames.size());
-    handOut.end();
+    gate.end();
     assertEquals(1, frames.size());
     assertEquals(2, commands(frames.get(0)));
   }
 
   @Test
   void whileOutcomesAreHandedOut_aFullEntryLeaves() {
-    handOut.begin();
+    gate.begin();
     for (int i = 1; i <= 4; i++) {
       offer(batcher, i, 10);
     }
@@ -201,10 +198,10 @@ class BatcherTest {
 
   @Test
   void callersThatBlockTheHandingOut_holdNobodyBackForLong() {
-    handOut.begin();
+    gate.begin();
     offer(batcher, 1, 10);
     assertEquals(0, frames.size());
-    await().atMost(Duration.ofSeconds(5)).until(() -> !handOut.holdsBack());
+    await().atMost(Duration.ofSeconds(5)).until(() -> !gate.holdsBack());
     scheduler.runScheduled();
     assertEquals(1, frames.size(), "the handing out has not ended, and is not waited for");
   }
@@ -223,7 +220,7 @@ class BatcherTest {
   @Test
   void withdrawnCommand_isNotSent() {
     offer(batcher, 1, 10);
-    RecordingTicket second = offer(batcher, 2, 10);
+    RecordingCommand second = offer(batcher, 2, 10);
     second.withdrawn = true;
     submitted.get(0).complete(1L);
     assertEquals(1, frames.size());
@@ -232,8 +229,8 @@ class BatcherTest {
 
   @Test
   void failedEntry_failsItsCommandsAsUncertain_queuedOnesAsCertain() {
-    RecordingTicket sent = offer(batcher, 1, 10);
-    RecordingTicket queued = offer(batcher, 2, 10);
+    RecordingCommand sent = offer(batcher, 1, 10);
+    RecordingCommand queued = offer(batcher, 2, 10);
     batcher.failQueued(Code.NOT_LEADER, "over");
     submitted.get(0).completeExceptionally(new IllegalStateException("gone"));
     assertEquals("LEADER_LOST maybe", sent.failure);

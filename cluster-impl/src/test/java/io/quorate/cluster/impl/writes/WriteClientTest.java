@@ -18,7 +18,7 @@ import io.quorate.cluster.impl.format.LogFrameReader;
 import io.quorate.cluster.impl.format.OperationKey;
 import io.quorate.cluster.impl.format.Outcome;
 import io.quorate.cluster.impl.rpc.CallKind;
-import io.quorate.cluster.impl.rpc.Refusal;
+import io.quorate.cluster.impl.rpc.RemoteRefusal;
 import io.quorate.cluster.impl.rpc.Route;
 import io.quorate.cluster.impl.state.OutcomeSinks;
 import io.quorate.cluster.impl.state.RefusalCode;
@@ -32,7 +32,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import org.junit.jupiter.api.Test;
 
-/** The origin on a follower, with the leader's answers given by hand. */
+/** The client on a follower, with the leader's answers given by hand. */
 class WriteClientTest {
   private static final OperationKey KEY = new OperationKey("h", "o", 1, (byte) 2);
   private static final Peer LEADER = new Peer("n1", "i", true);
@@ -48,14 +48,14 @@ class WriteClientTest {
   }
 
   private final List<Sent> sent = new ArrayList<>();
-  private final HandScheduler scheduler = new HandScheduler();
-  private final WriteClient origin = origin();
+  private final ManualScheduler scheduler = new ManualScheduler();
+  private final WriteClient client = client();
   private long sessions = 100;
 
-  private WriteClient origin() {
+  private WriteClient client() {
     OutcomeSinks sinks = new OutcomeSinks();
     NodeCounters counters = new NodeCounters();
-    CompletionGate handOut = new CompletionGate(scheduler);
+    CompletionGate gate = new CompletionGate(scheduler);
     Batcher notLeading =
         new Batcher(
             new BatchSettings(1, 1, 1, false),
@@ -65,14 +65,14 @@ class WriteClientTest {
             Runnable::run,
             counters,
             idle -> {},
-            handOut);
+            gate);
     return new WriteClient(
         new WriteSettings("n2", 100, 10_000, 10, 10_000, 4, Duration.ofMinutes(1)),
         notLeading,
         this::call,
         sinks,
-        new Completions(Runnable::run, handOut, scheduler),
-        handOut,
+        new Completions(Runnable::run, gate, scheduler),
+        gate,
         scheduler,
         counters);
   }
@@ -90,9 +90,8 @@ class WriteClientTest {
   }
 
   private CompletableFuture<Applied> writeThroughTheLeader() {
-    origin.routeChanged(new Route.Remote(LEADER, 1));
-    CompletableFuture<Applied> write =
-        new Writer(origin).write(KEY, new byte[] {7}, null, Duration.ofHours(1));
+    client.routeChanged(new Route.Remote(LEADER, 1));
+    CompletableFuture<Applied> write = client.write(KEY, new byte[] {7}, null, Duration.ofHours(1));
     runUntilSent(1);
     return write;
   }
@@ -110,7 +109,7 @@ class WriteClientTest {
     CompletableFuture<Applied> write = writeThroughTheLeader();
     Sent first = sent.get(0);
     // This node's own log tells that the session had expired before the leader's answer arrives.
-    origin.applied(7, first.sequence(), new Outcome[] {EXPIRED});
+    client.applied(7, first.sequence(), new Outcome[] {EXPIRED});
     runUntilSent(2);
     Sent second = sent.get(1);
     assertEquals(first.session() + 1, second.session());
@@ -128,11 +127,11 @@ class WriteClientTest {
   void failureOfAnEarlierNumber_doesNotTakeTheNewAttemptBack() {
     CompletableFuture<Applied> write = writeThroughTheLeader();
     Sent first = sent.get(0);
-    origin.applied(7, first.sequence(), new Outcome[] {EXPIRED});
+    client.applied(7, first.sequence(), new Outcome[] {EXPIRED});
     runUntilSent(2);
 
-    first.reply().completeExceptionally(new NotHere());
-    origin.close();
+    first.reply().completeExceptionally(new RemoteRefusal(Code.NO_LEADER, "no leader"));
+    client.close();
     // The second attempt may be in a log.
     CompletionException failure = assertThrows(CompletionException.class, write::join);
     assertInstanceOf(OutcomeUnknownException.class, failure.getCause());
@@ -141,8 +140,7 @@ class WriteClientTest {
   @Test
   void oneCallIsOnItsWay_whatComesMeanwhileGathers() {
     CompletableFuture<Applied> write = writeThroughTheLeader();
-    CompletableFuture<Applied> next =
-        new Writer(origin).write(KEY, new byte[] {8}, null, Duration.ofHours(1));
+    CompletableFuture<Applied> next = client.write(KEY, new byte[] {8}, null, Duration.ofHours(1));
     assertEquals(1, sent.size());
     sent.get(0).answer(new WriteReply.Done(new Applied(7, DONE)));
     runUntilSent(2);
@@ -154,9 +152,8 @@ class WriteClientTest {
   @Test
   void callWithoutAnAnswer_isNotWaitedFor_onceTheLogTold() {
     CompletableFuture<Applied> write = writeThroughTheLeader();
-    CompletableFuture<Applied> next =
-        new Writer(origin).write(KEY, new byte[] {8}, null, Duration.ofHours(1));
-    origin.applied(7, sent.get(0).sequence(), new Outcome[] {DONE});
+    CompletableFuture<Applied> next = client.write(KEY, new byte[] {8}, null, Duration.ofHours(1));
+    client.applied(7, sent.get(0).sequence(), new Outcome[] {DONE});
     assertEquals(7, write.join().index());
     runUntilSent(2);
     assertFalse(next.isDone());
@@ -186,9 +183,9 @@ class WriteClientTest {
   @Test
   void refusedCall_leavesNothingUncertain() {
     CompletableFuture<Applied> write = writeThroughTheLeader();
-    sent.get(0).reply().completeExceptionally(new NotHere());
+    sent.get(0).reply().completeExceptionally(new RemoteRefusal(Code.NO_LEADER, "no leader"));
     assertFalse(write.isDone(), "waits for another attempt until its deadline");
-    origin.close();
+    client.close();
     CompletionException failure = assertThrows(CompletionException.class, write::join);
     assertInstanceOf(NotCommittedException.class, failure.getCause());
   }
@@ -196,7 +193,7 @@ class WriteClientTest {
   @Test
   void newLeader_getsWhatWasOnItsWay_underTheSameNumber() {
     CompletableFuture<Applied> write = writeThroughTheLeader();
-    origin.routeChanged(new Route.Remote(new Peer("n3", "i", true), 2));
+    client.routeChanged(new Route.Remote(new Peer("n3", "i", true), 2));
     runUntilSent(2);
     assertEquals(sent.get(0).sequence(), sent.get(1).sequence());
     sent.get(0).reply().completeExceptionally(new IllegalStateException("connection lost"));
@@ -204,16 +201,6 @@ class WriteClientTest {
     assertEquals(2, sent.size(), "failures by the old route are not acted on");
     sent.get(1).answer(new WriteReply.Done(new Applied(5, DONE)));
     assertEquals(5, write.join().index());
-    assertEquals(0, origin.pendingCommands());
-  }
-
-  /** What the leader says when it has done nothing. */
-  private static final class NotHere extends RuntimeException implements Refusal {
-    private static final long serialVersionUID = 1L;
-
-    @Override
-    public Code code() {
-      return Code.NO_LEADER;
-    }
+    assertEquals(0, client.pendingCommands());
   }
 }

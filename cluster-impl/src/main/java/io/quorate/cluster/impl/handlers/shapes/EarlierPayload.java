@@ -48,7 +48,7 @@ public final class EarlierPayload {
   private UnseenValues unseen(String payload) {
     UnseenValues unseen = new UnseenValues(before, now);
     try (JsonParser parser = PROVIDER.createParser(new StringReader(payload))) {
-      unseen.lookAt(value(parser, parser.next()));
+      unseen.inspect(value(parser, parser.next()));
     } catch (JsonException | IllegalStateException | NoSuchElementException e) {
       return new UnseenValues(before, now); // Whoever decodes it says what is wrong.
     }

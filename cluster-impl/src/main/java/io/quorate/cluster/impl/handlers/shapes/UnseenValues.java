@@ -59,7 +59,7 @@ final class UnseenValues {
     return seenAs;
   }
 
-  void lookAt(JsonValue payload) {
+  void inspect(JsonValue payload) {
     value(new Place("", ""), payload, before.get(0), now.get(0));
   }
 

@@ -15,7 +15,7 @@ import org.apache.ratis.thirdparty.io.netty.handler.codec.http.QueryStringDecode
 import org.apache.ratis.thirdparty.io.netty.handler.codec.http.TooLongHttpHeaderException;
 import org.apache.ratis.thirdparty.io.netty.handler.codec.http.TooLongHttpLineException;
 
-/** What is wrong with a request before anybody looks at its path. */
+/** Detects malformed HTTP requests before they are routed. */
 final class BadRequests {
   private static final int SHOWN = 160;
   private static final int MAX_PARAMETERS = 64;

@@ -5,9 +5,9 @@
 package io.quorate.cluster.impl.management.net;
 
 /**
- * What calls of one kind may take.
+ * The size and concurrency limits for one kind of gRPC call.
  *
  * @param maxMessageBytes the largest message that is read
- * @param places how many there may be at once
+ * @param permits how many there may be at once
  */
-public record CallBounds(int maxMessageBytes, Places places) {}
+public record CallBounds(int maxMessageBytes, CallPermits permits) {}

@@ -16,7 +16,7 @@ import java.util.Optional;
 import org.apache.ratis.thirdparty.com.google.protobuf.UnsafeByteOperations;
 import org.jspecify.annotations.Nullable;
 
-/** What a subscriber is given, as gRPC carries it. */
+/** Converts topic deliveries to and from their gRPC messages. */
 final class DeliveryMessage {
   private DeliveryMessage() {}
 
@@ -67,15 +67,15 @@ final class DeliveryMessage {
         message.getIndex(),
         Instant.ofEpochMilli(message.getLogTimeMillis()),
         new TopicHeaders(
-            said(message.getContentType()),
-            said(message.getKey()),
-            said(message.getPublisher()),
+            nonEmpty(message.getContentType()),
+            nonEmpty(message.getKey()),
+            nonEmpty(message.getPublisher()),
             message.getAttributesMap()),
         message.getPayload().toByteArray(),
         1);
   }
 
-  private static Optional<String> said(String text) {
+  private static Optional<String> nonEmpty(String text) {
     return text.isEmpty() ? Optional.empty() : Optional.of(text);
   }
 }

@@ -7,7 +7,7 @@ package io.quorate.cluster.impl.management.net;
 import org.apache.ratis.thirdparty.io.grpc.Metadata;
 import org.jspecify.annotations.Nullable;
 
-/** What the end of a failed call says beside its status; part of the interface. */
+/** The trailers of a failed gRPC call; clients depend on them. */
 public final class FailureTrailers {
   /** Why: one of the stable codes. */
   public static final Metadata.Key<String> CODE = key("quorate-code");

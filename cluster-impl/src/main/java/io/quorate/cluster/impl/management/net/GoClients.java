@@ -5,7 +5,7 @@
 package io.quorate.cluster.impl.management.net;
 
 import io.quorate.cluster.impl.management.Answer;
-import io.quorate.cluster.impl.management.Dispatcher;
+import io.quorate.cluster.impl.management.HttpRouter;
 import io.quorate.cluster.impl.management.Json;
 import io.quorate.cluster.impl.management.Reply;
 import io.quorate.cluster.impl.management.Request;
@@ -47,11 +47,11 @@ final class GoClients {
         }
       };
 
-  private final Dispatcher dispatcher;
+  private final HttpRouter router;
   private final Json json;
 
-  GoClients(Dispatcher dispatcher, Json json) {
-    this.dispatcher = dispatcher;
+  GoClients(HttpRouter router, Json json) {
+    this.router = router;
     this.json = json;
   }
 
@@ -90,7 +90,7 @@ final class GoClients {
       headers.put("authorization", caller.authorization());
     }
     Answer answer =
-        dispatcher.handle(
+        router.handle(
             () ->
                 new Request(
                     httpMethod,

@@ -7,11 +7,11 @@ package io.quorate.cluster.impl.management.net;
 import io.quorate.cluster.ClusterException;
 import io.quorate.cluster.TopicMessage;
 import io.quorate.cluster.TopicPattern;
+import io.quorate.cluster.impl.management.CachedCheck;
 import io.quorate.cluster.impl.management.Json;
 import io.quorate.cluster.impl.management.JsonFields;
 import io.quorate.cluster.impl.management.ManagementService;
 import io.quorate.cluster.impl.management.Problem;
-import io.quorate.cluster.impl.management.RecentCheck;
 import io.quorate.cluster.impl.management.RequestAuthorizer;
 import io.quorate.cluster.impl.security.Role;
 import io.quorate.cluster.impl.topics.StartPoint;
@@ -48,25 +48,26 @@ final class GoSubscribers {
   private static final String PREFIX = "go-cluster/";
   private static final TopicPattern ALL = new TopicPattern("**");
   private static final long RESEND_NANOS = TimeUnit.MILLISECONDS.toNanos(1_500);
-  private static final long LOOK_MILLIS = 250;
+  private static final long POLL_MILLIS = 250;
   private static final int FETCH_MESSAGES = 64;
   private static final long FETCH_BYTES = 256 * 1024;
 
-  private record Session(TopicReader reader, Unacknowledged open) {}
+  private record Session(TopicReader reader, ResendBuffer open) {}
 
   private final ManagementService service;
   private final Json json;
-  private final GrpcProblems problems;
+  private final GrpcErrorMapper errors;
   private final Executor threads;
-  private final RequestAuthorizer guard;
+  private final RequestAuthorizer authorizer;
   private final Map<String, Session> sessions = new ConcurrentHashMap<>();
 
-  GoSubscribers(ManagementService service, Json json, Executor threads, RequestAuthorizer guard) {
+  GoSubscribers(
+      ManagementService service, Json json, Executor threads, RequestAuthorizer authorizer) {
     this.service = service;
     this.json = json;
-    this.problems = new GrpcProblems(service.nodeId());
+    this.errors = new GrpcErrorMapper(service.nodeId());
     this.threads = threads;
-    this.guard = guard;
+    this.authorizer = authorizer;
   }
 
   ServerServiceDefinition service() {
@@ -75,28 +76,29 @@ final class GoSubscribers {
             GoClients.method(SERVICE, "Subscribe", MethodType.SERVER_STREAMING),
             ServerCalls.asyncServerStreamingCall(
                 (message, client) -> {
-                  RecentCheck standing = GrpcCaller.current().standing(guard, Role.WRITER);
+                  CachedCheck authorized =
+                      GrpcCaller.current().accessCheck(authorizer, Role.WRITER);
                   PacedReplies.start(
-                      client, problems, threads, replies -> subscribe(message, standing, replies));
+                      client, errors, threads, replies -> subscribe(message, authorized, replies));
                 }))
         .addMethod(
             GoClients.method(SERVICE, "Ack", MethodType.UNARY),
             ServerCalls.asyncUnaryCall(
-                (message, client) -> problems.answer(client, () -> acknowledge(message))))
+                (message, client) -> errors.answer(client, () -> acknowledge(message))))
         .build();
   }
 
-  private void subscribe(byte[] message, RecentCheck standing, PacedReplies<byte[]> client)
+  private void subscribe(byte[] message, CachedCheck authorized, PacedReplies<byte[]> client)
       throws InterruptedException {
     Optional<String> node = JsonFields.of(message, json).optionalText("nodeId");
     String id = PREFIX + node.orElseGet(() -> UUID.randomUUID().toString());
     TopicReader opened =
         service.subscribe(id, ALL, StartPoint.LATEST, CallDeadline.remaining()).reader();
     try (TopicReader reader = opened) {
-      Session session = new Session(reader, new Unacknowledged(RESEND_NANOS));
+      Session session = new Session(reader, new ResendBuffer(RESEND_NANOS));
       sessions.put(id, session);
       try {
-        stream(session, node.isPresent(), standing, client);
+        stream(session, node.isPresent(), authorized, client);
       } finally {
         sessions.remove(id, session);
       }
@@ -117,11 +119,11 @@ final class GoSubscribers {
   }
 
   private void stream(
-      Session session, boolean acknowledges, RecentCheck standing, PacedReplies<byte[]> client)
+      Session session, boolean acknowledges, CachedCheck authorized, PacedReplies<byte[]> client)
       throws InterruptedException {
     @Nullable CompletableFuture<List<TopicDelivery>> next = null;
-    while (!client.over()) {
-      GrpcCaller.check(standing);
+    while (!client.isOver()) {
+      GrpcCaller.check(authorized);
       for (TopicMessage again : session.open().due(System.nanoTime())) {
         client.send(encoded(again));
       }
@@ -129,11 +131,11 @@ final class GoSubscribers {
         next = session.reader().fetch(FETCH_MESSAGES, FETCH_BYTES);
       }
       if (next == null) {
-        TimeUnit.MILLISECONDS.sleep(LOOK_MILLIS);
+        TimeUnit.MILLISECONDS.sleep(POLL_MILLIS);
         continue;
       }
       try {
-        for (TopicDelivery delivery : next.get(LOOK_MILLIS, TimeUnit.MILLISECONDS)) {
+        for (TopicDelivery delivery : next.get(POLL_MILLIS, TimeUnit.MILLISECONDS)) {
           if (delivery instanceof TopicDelivery.Message sent) {
             session.open().sent(sent.message(), System.nanoTime());
             client.send(encoded(sent.message()));

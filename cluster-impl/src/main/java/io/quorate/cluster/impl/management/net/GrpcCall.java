@@ -18,9 +18,6 @@ import org.apache.ratis.thirdparty.io.grpc.internal.WritableBuffer;
 import org.apache.ratis.thirdparty.io.netty.channel.Channel;
 import org.apache.ratis.thirdparty.io.netty.channel.ChannelFutureListener;
 import org.apache.ratis.thirdparty.io.netty.handler.codec.http2.DefaultHttp2DataFrame;
-import org.apache.ratis.thirdparty.io.netty.handler.codec.http2.DefaultHttp2ResetFrame;
-import org.apache.ratis.thirdparty.io.netty.handler.codec.http2.DefaultHttp2WindowUpdateFrame;
-import org.apache.ratis.thirdparty.io.netty.handler.codec.http2.Http2Error;
 import org.apache.ratis.thirdparty.io.netty.handler.codec.http2.Http2Headers;
 import org.apache.ratis.thirdparty.io.netty.handler.codec.http2.Http2HeadersFrame;
 import org.apache.ratis.thirdparty.io.netty.handler.codec.http2.Http2StreamChannel;
@@ -34,7 +31,7 @@ final class GrpcCall extends AbstractServerStream {
   private static final int MAX_BUFFER = 1 << 20;
 
   /** What a client has to send the rest of a request whose answer is known. */
-  private static final Duration PATIENCE = Duration.ofMillis(500);
+  private static final Duration REQUEST_GRACE = Duration.ofMillis(500);
 
   private final Channel channel;
   private final String authority;
@@ -42,7 +39,7 @@ final class GrpcCall extends AbstractServerStream {
   private final boolean hasOneRequest;
   private final Duration transferTimeout;
   private final State state;
-  private final Sink sink = new Sending();
+  private final Sink sink = new ChannelSink();
   private volatile boolean headersSent;
 
   // The rest belongs to the channel's thread.
@@ -94,23 +91,13 @@ final class GrpcCall extends AbstractServerStream {
     core.begin(call, method, metadata);
     call.state.onStreamAllocated();
     if (call.hasOneRequest) {
-      call.within(
+      call.setTimeout(
           core.transferTimeout(),
           () ->
               call.cancel(
                   Status.DEADLINE_EXCEEDED.withDescription("the request did not arrive in time")));
     }
     return call;
-  }
-
-  /** Room for more bytes of the client's. */
-  static void made(Channel channel, int bytes) {
-    channel.writeAndFlush(new DefaultHttp2WindowUpdateFrame(bytes));
-  }
-
-  /** After the answer: the client need not send the rest of its request (RFC 9113 §8.1). */
-  static void stop(Channel channel) {
-    channel.writeAndFlush(new DefaultHttp2ResetFrame(Http2Error.NO_ERROR));
   }
 
   @Override
@@ -142,7 +129,7 @@ final class GrpcCall extends AbstractServerStream {
   void received(byte[] bytes, boolean last) {
     if (last) {
       requestEnded = true;
-      stopClock();
+      cancelTimeout();
     }
     unconsumedBytes += bytes.length;
     if (ending != null || state.isOver()) {
@@ -159,14 +146,14 @@ final class GrpcCall extends AbstractServerStream {
     int some = Math.min(bytes, unconsumedBytes);
     unconsumedBytes -= some;
     if (some > 0 && channel.isActive()) {
-      made(channel, some);
+      GrpcFrames.sendWindowUpdate(channel, some);
     }
   }
 
   /**
    * Ends the answer. A client that has not sent its whole request yet is let finish, and what it
    * sends dropped: after an early answer each frame on its way would cost a reset, and some clients
-   * leave such a stream open. Whoever ends it first is heard.
+   * leave such a stream open. Only the first call counts.
    */
   private void end(Runnable last) {
     if (ended) {
@@ -178,7 +165,7 @@ final class GrpcCall extends AbstractServerStream {
       sendEnding();
     } else {
       consumed(unconsumedBytes);
-      within(PATIENCE, this::sendEnding);
+      setTimeout(REQUEST_GRACE, this::sendEnding);
     }
   }
 
@@ -186,26 +173,26 @@ final class GrpcCall extends AbstractServerStream {
     Runnable last = ending;
     if (last != null) {
       ending = null;
-      within(transferTimeout, channel::close);
+      setTimeout(transferTimeout, channel::close);
       last.run();
     }
   }
 
   /** The client has left; by the channel's thread. */
-  void left() {
-    stopClock();
+  void onClientGone() {
+    cancelTimeout();
     state.transportReportStatus(Status.CANCELLED.withDescription("the client has left"));
   }
 
-  private void stopClock() {
+  private void cancelTimeout() {
     if (timeout != null) {
       timeout.cancel(false);
       timeout = null;
     }
   }
 
-  private void within(Duration time, Runnable orElse) {
-    stopClock();
+  private void setTimeout(Duration time, Runnable orElse) {
+    cancelTimeout();
     if (channel.isActive()) {
       timeout = channel.eventLoop().schedule(orElse, time.toNanos(), TimeUnit.NANOSECONDS);
     }
@@ -240,7 +227,7 @@ final class GrpcCall extends AbstractServerStream {
     }
   }
 
-  private final class Sending implements Sink {
+  private final class ChannelSink implements Sink {
     @Override
     public void writeHeaders(Metadata headers, boolean flush) {
       headersSent = true;
@@ -273,12 +260,12 @@ final class GrpcCall extends AbstractServerStream {
           .addListener(ChannelFutureListener.CLOSE_ON_FAILURE)
           .addListener(
               sent -> {
-                stopClock();
+                cancelTimeout();
                 if (sent.isSuccess()) {
                   then.run();
                 }
                 if (!requestEnded) {
-                  stop(channel);
+                  GrpcFrames.sendReset(channel);
                 }
               });
     }

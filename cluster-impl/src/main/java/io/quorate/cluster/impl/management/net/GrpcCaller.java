@@ -4,7 +4,7 @@
  */
 package io.quorate.cluster.impl.management.net;
 
-import io.quorate.cluster.impl.management.RecentCheck;
+import io.quorate.cluster.impl.management.CachedCheck;
 import io.quorate.cluster.impl.management.RequestAuthorizer;
 import io.quorate.cluster.impl.security.Role;
 import java.net.SocketAddress;
@@ -23,7 +23,7 @@ import org.apache.ratis.thirdparty.io.grpc.Status;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Who calls.
+ * The address and credentials of a gRPC caller.
  *
  * @param address the client's
  * @param certificates what the connection has shown
@@ -76,13 +76,13 @@ record GrpcCaller(
   }
 
   /** Whether the caller may go on with something, asked from time to time. */
-  RecentCheck standing(RequestAuthorizer guard, Role role) {
-    return guard.standing(certificates, authorization, role);
+  CachedCheck accessCheck(RequestAuthorizer authorizer, Role role) {
+    return authorizer.accessCheck(certificates, authorization, role);
   }
 
   /** Ends a stream whose caller would not be let in any more. */
-  static void check(RecentCheck standing) {
-    if (!standing.holds()) {
+  static void check(CachedCheck authorized) {
+    if (!authorized.holds()) {
       throw Status.UNAUTHENTICATED
           .withDescription("the token or certificate of this stream is not good any more")
           .asRuntimeException(FailureTrailers.of("UNAUTHENTICATED", null, null));

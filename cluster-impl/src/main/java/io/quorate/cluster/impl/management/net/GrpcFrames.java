@@ -11,14 +11,20 @@ import org.apache.ratis.thirdparty.io.grpc.Status;
 import org.apache.ratis.thirdparty.io.netty.channel.Channel;
 import org.apache.ratis.thirdparty.io.netty.channel.ChannelHandlerContext;
 import org.apache.ratis.thirdparty.io.netty.channel.ChannelInboundHandlerAdapter;
+import org.apache.ratis.thirdparty.io.netty.handler.codec.http2.DefaultHttp2ResetFrame;
+import org.apache.ratis.thirdparty.io.netty.handler.codec.http2.DefaultHttp2WindowUpdateFrame;
 import org.apache.ratis.thirdparty.io.netty.handler.codec.http2.Http2DataFrame;
+import org.apache.ratis.thirdparty.io.netty.handler.codec.http2.Http2Error;
 import org.apache.ratis.thirdparty.io.netty.handler.codec.http2.Http2Headers;
 import org.apache.ratis.thirdparty.io.netty.handler.codec.http2.Http2HeadersFrame;
 import org.apache.ratis.thirdparty.io.netty.handler.codec.http2.Http2StreamChannelOption;
 import org.apache.ratis.thirdparty.io.netty.util.ReferenceCountUtil;
 import org.jspecify.annotations.Nullable;
 
-/** What the client of a call sends. Belongs to the channel's thread. */
+/**
+ * Passes a client's HTTP/2 frames to its {@link GrpcCall}, and sends the frames that control their
+ * flow. Belongs to the channel's thread.
+ */
 final class GrpcFrames extends ChannelInboundHandlerAdapter {
   private final GrpcCore core;
   private final Channel channel;
@@ -43,7 +49,7 @@ final class GrpcFrames extends ChannelInboundHandlerAdapter {
         data.content().readBytes(arrived, bytes);
         // Padding, and what belongs to a call that was refused.
         if (data.initialFlowControlledBytes() > bytes) {
-          GrpcCall.made(channel, data.initialFlowControlledBytes() - bytes);
+          sendWindowUpdate(channel, data.initialFlowControlledBytes() - bytes);
         }
       } else if (frame instanceof Http2HeadersFrame headers) {
         last |= headers.isEndStream();
@@ -74,7 +80,7 @@ final class GrpcFrames extends ChannelInboundHandlerAdapter {
                           "the headers cannot be read: " + BadRequests.firstLine(e))),
                   true,
                   true))
-          .addListener(sent -> GrpcCall.stop(channel));
+          .addListener(sent -> sendReset(channel));
     }
   }
 
@@ -90,12 +96,22 @@ final class GrpcFrames extends ChannelInboundHandlerAdapter {
   @Override
   public void channelInactive(ChannelHandlerContext context) {
     if (call != null) {
-      call.left();
+      call.onClientGone();
     }
   }
 
   @Override
   public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
     context.close();
+  }
+
+  /** Lets the client send more bytes. */
+  static void sendWindowUpdate(Channel channel, int bytes) {
+    channel.writeAndFlush(new DefaultHttp2WindowUpdateFrame(bytes));
+  }
+
+  /** After the answer: the client need not send the rest of its request (RFC 9113 §8.1). */
+  static void sendReset(Channel channel) {
+    channel.writeAndFlush(new DefaultHttp2ResetFrame(Http2Error.NO_ERROR));
   }
 }

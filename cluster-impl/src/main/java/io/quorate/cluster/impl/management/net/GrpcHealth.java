@@ -4,8 +4,8 @@
  */
 package io.quorate.cluster.impl.management.net;
 
+import io.quorate.cluster.impl.management.CachedCheck;
 import io.quorate.cluster.impl.management.ManagementService;
-import io.quorate.cluster.impl.management.RecentCheck;
 import io.quorate.cluster.internal.grpc.health.v1.HealthCheckRequest;
 import io.quorate.cluster.internal.grpc.health.v1.HealthCheckResponse;
 import io.quorate.cluster.internal.grpc.health.v1.HealthCheckResponse.ServingStatus;
@@ -26,17 +26,17 @@ final class GrpcHealth extends HealthGrpc.HealthImplBase {
   private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
 
   private final ManagementService service;
-  private final RecentCheck watched;
+  private final CachedCheck watched;
   private final List<String> services;
   private final Executor threads;
-  private final GrpcProblems problems;
+  private final GrpcErrorMapper errors;
 
   GrpcHealth(ManagementService service, List<String> services, Executor threads) {
     this.service = service;
-    this.watched = new RecentCheck(() -> service.readiness().up());
+    this.watched = new CachedCheck(() -> service.readiness().up());
     this.services = services;
     this.threads = threads;
-    this.problems = new GrpcProblems(service.nodeId());
+    this.errors = new GrpcErrorMapper(service.nodeId());
   }
 
   private ServingStatus status(String name, BooleanSupplier ready) {
@@ -66,18 +66,18 @@ final class GrpcHealth extends HealthGrpc.HealthImplBase {
 
   @Override
   public void watch(HealthCheckRequest request, StreamObserver<HealthCheckResponse> reply) {
-    PacedReplies.start(reply, problems, threads, client -> watch(request.getService(), client));
+    PacedReplies.start(reply, errors, threads, client -> watch(request.getService(), client));
   }
 
   /** Runs for as long as the client watches. */
   private void watch(String name, PacedReplies<HealthCheckResponse> client)
       throws InterruptedException {
-    ServingStatus told = ServingStatus.UNKNOWN;
-    while (!client.over() && !Thread.currentThread().isInterrupted()) {
+    ServingStatus lastSent = ServingStatus.UNKNOWN;
+    while (!client.isOver() && !Thread.currentThread().isInterrupted()) {
       ServingStatus status = status(name, watched::holds);
-      if (status != told) {
+      if (status != lastSent) {
         client.send(response(status));
-        told = status;
+        lastSent = status;
       }
       LockSupport.parkNanos(POLL_NANOS);
     }

@@ -44,21 +44,21 @@ import org.jspecify.annotations.Nullable;
 /** The management service over gRPC. Each call has a thread of its own, which may wait. */
 final class GrpcManagement extends ManagementGrpc.ManagementImplBase {
   private final ManagementService service;
-  private final GrpcProblems problems;
+  private final GrpcErrorMapper errors;
 
   GrpcManagement(ManagementService service) {
     this.service = service;
-    this.problems = new GrpcProblems(service.nodeId());
+    this.errors = new GrpcErrorMapper(service.nodeId());
   }
 
   @Override
   public void getStatus(GetStatusRequest request, StreamObserver<GetStatusResponse> client) {
-    problems.answer(client, () -> StatusMessage.of(service.clusterStatus()));
+    errors.answer(client, () -> StatusMessage.of(service.clusterStatus()));
   }
 
   @Override
   public void join(JoinRequest request, StreamObserver<JoinResponse> client) {
-    problems.answer(
+    errors.answer(
         client,
         () ->
             JoinResponse.newBuilder()
@@ -73,7 +73,7 @@ final class GrpcManagement extends ManagementGrpc.ManagementImplBase {
 
   @Override
   public void leave(LeaveRequest request, StreamObserver<LeaveResponse> client) {
-    problems.answer(
+    errors.answer(
         client,
         () -> {
           service.leave(JsonFields.checkedName("id", request.getId()));
@@ -84,11 +84,11 @@ final class GrpcManagement extends ManagementGrpc.ManagementImplBase {
   @Override
   public void transferLeadership(
       TransferLeadershipRequest request, StreamObserver<TransferLeadershipResponse> client) {
-    problems.answer(
+    errors.answer(
         client,
         () -> {
           Optional<String> target =
-              given(request.getId()).map(id -> JsonFields.checkedName("id", id));
+              nonEmpty(request.getId()).map(id -> JsonFields.checkedName("id", id));
           return TransferLeadershipResponse.newBuilder()
               .setLeaderId(service.operators().transferLeadership(target))
               .build();
@@ -98,7 +98,7 @@ final class GrpcManagement extends ManagementGrpc.ManagementImplBase {
   @Override
   public void takeSnapshot(
       TakeSnapshotRequest request, StreamObserver<TakeSnapshotResponse> client) {
-    problems.answer(
+    errors.answer(
         client,
         () ->
             TakeSnapshotResponse.newBuilder()
@@ -109,10 +109,10 @@ final class GrpcManagement extends ManagementGrpc.ManagementImplBase {
 
   @Override
   public void setLogLevel(SetLogLevelRequest request, StreamObserver<SetLogLevelResponse> client) {
-    problems.answer(
+    errors.answer(
         client,
         () -> {
-          String logger = given(request.getLogger()).orElse(LogLevels.PRODUCT);
+          String logger = nonEmpty(request.getLogger()).orElse(LogLevels.PRODUCT);
           service.operators().logLevel(logger, request.getLevel());
           return SetLogLevelResponse.newBuilder()
               .setNodeId(service.nodeId())
@@ -124,7 +124,7 @@ final class GrpcManagement extends ManagementGrpc.ManagementImplBase {
 
   @Override
   public void write(WriteRequest request, StreamObserver<WriteResponse> client) {
-    problems.answer(
+    errors.answer(
         client,
         () -> {
           byte[] reply =
@@ -140,7 +140,7 @@ final class GrpcManagement extends ManagementGrpc.ManagementImplBase {
 
   @Override
   public void read(ReadRequest request, StreamObserver<ReadResponse> client) {
-    problems.answer(
+    errors.answer(
         client,
         () -> {
           ReadResult<byte[]> result =
@@ -158,7 +158,7 @@ final class GrpcManagement extends ManagementGrpc.ManagementImplBase {
 
   @Override
   public void publish(PublishRequest request, StreamObserver<PublishResponse> client) {
-    problems.answer(
+    errors.answer(
         client,
         () -> {
           PublishReceipt receipt =
@@ -175,18 +175,18 @@ final class GrpcManagement extends ManagementGrpc.ManagementImplBase {
     try {
       return new PublishOptions(
           new TopicHeaders(
-              given(request.getContentType()),
-              given(request.getKey()),
-              given(request.getPublisher()),
+              nonEmpty(request.getContentType()),
+              nonEmpty(request.getKey()),
+              nonEmpty(request.getPublisher()),
               request.getAttributesMap()),
-          given(request.getIdempotencyKey()),
+          nonEmpty(request.getIdempotencyKey()),
           CallDeadline.remaining());
     } catch (IllegalArgumentException e) {
       throw new NotCommittedException(Code.BAD_TOPIC, String.valueOf(e.getMessage()));
     }
   }
 
-  private static Optional<String> given(String text) {
+  private static Optional<String> nonEmpty(String text) {
     return text.isEmpty() ? Optional.empty() : Optional.of(text);
   }
 

@@ -7,10 +7,10 @@ package io.quorate.cluster.impl.management.net;
 import io.quorate.cluster.ClusterException.Code;
 import io.quorate.cluster.NotCommittedException;
 import io.quorate.cluster.TopicPattern;
+import io.quorate.cluster.impl.management.CachedCheck;
 import io.quorate.cluster.impl.management.JsonFields;
 import io.quorate.cluster.impl.management.ManagementService;
 import io.quorate.cluster.impl.management.Problem;
-import io.quorate.cluster.impl.management.RecentCheck;
 import io.quorate.cluster.impl.management.RequestAuthorizer;
 import io.quorate.cluster.impl.security.Role;
 import io.quorate.cluster.impl.topics.StartPoint;
@@ -42,29 +42,29 @@ import org.apache.ratis.thirdparty.io.grpc.stub.StreamObserver;
 final class GrpcReplication extends ReplicationGrpc.ReplicationImplBase {
   private static final int FETCH_MESSAGES = 64;
   private static final long FETCH_BYTES = 256 * 1024;
-  private static final long LOOK_MILLIS = 250;
+  private static final long POLL_MILLIS = 250;
 
   private final ManagementService service;
-  private final GrpcProblems problems;
+  private final GrpcErrorMapper errors;
   private final Executor threads;
-  private final RequestAuthorizer guard;
+  private final RequestAuthorizer authorizer;
   private final Map<String, TopicReader> readers = new ConcurrentHashMap<>();
 
-  GrpcReplication(ManagementService service, Executor threads, RequestAuthorizer guard) {
+  GrpcReplication(ManagementService service, Executor threads, RequestAuthorizer authorizer) {
     this.service = service;
     this.threads = threads;
-    this.guard = guard;
-    this.problems = new GrpcProblems(service.nodeId());
+    this.authorizer = authorizer;
+    this.errors = new GrpcErrorMapper(service.nodeId());
   }
 
   @Override
   public void subscribe(SubscribeRequest request, StreamObserver<Delivery> client) {
-    RecentCheck standing = GrpcCaller.current().standing(guard, Role.WRITER);
-    PacedReplies.start(client, problems, threads, replies -> subscribe(request, standing, replies));
+    CachedCheck authorized = GrpcCaller.current().accessCheck(authorizer, Role.WRITER);
+    PacedReplies.start(client, errors, threads, replies -> subscribe(request, authorized, replies));
   }
 
   private void subscribe(
-      SubscribeRequest request, RecentCheck standing, PacedReplies<Delivery> client)
+      SubscribeRequest request, CachedCheck authorized, PacedReplies<Delivery> client)
       throws InterruptedException {
     String id = request.getSubscriberId();
     ManagementService.Subscribed subscribed = open(request);
@@ -79,7 +79,7 @@ final class GrpcReplication extends ReplicationGrpc.ReplicationImplBase {
                         .setRegistration(reader.registration())
                         .setResumed(subscribed.resumed()))
                 .build());
-        stream(reader, standing, client);
+        stream(reader, authorized, client);
       } finally {
         readers.remove(id, reader);
       }
@@ -119,20 +119,20 @@ final class GrpcReplication extends ReplicationGrpc.ReplicationImplBase {
   }
 
   private static void stream(
-      TopicReader reader, RecentCheck standing, PacedReplies<Delivery> client)
+      TopicReader reader, CachedCheck authorized, PacedReplies<Delivery> client)
       throws InterruptedException {
     CompletableFuture<List<TopicDelivery>> next = reader.fetch(FETCH_MESSAGES, FETCH_BYTES);
-    while (!client.over()) {
+    while (!client.isOver()) {
       try {
-        List<TopicDelivery> deliveries = next.get(LOOK_MILLIS, TimeUnit.MILLISECONDS);
-        GrpcCaller.check(standing);
+        List<TopicDelivery> deliveries = next.get(POLL_MILLIS, TimeUnit.MILLISECONDS);
+        GrpcCaller.check(authorized);
         for (TopicDelivery delivery : deliveries) {
           client.send(DeliveryMessage.of(delivery));
         }
         next = reader.fetch(FETCH_MESSAGES, FETCH_BYTES);
       } catch (TimeoutException e) {
         // Nothing is published at the moment: is the client still there, and let in?
-        GrpcCaller.check(standing);
+        GrpcCaller.check(authorized);
       } catch (ExecutionException e) {
         throw e.getCause() instanceof RuntimeException known
             ? known
@@ -143,7 +143,7 @@ final class GrpcReplication extends ReplicationGrpc.ReplicationImplBase {
 
   @Override
   public void ack(AckRequest request, StreamObserver<AckResponse> client) {
-    problems.answer(
+    errors.answer(
         client,
         () -> {
           TopicReader reader = readers.get(request.getSubscriberId());
@@ -174,7 +174,7 @@ final class GrpcReplication extends ReplicationGrpc.ReplicationImplBase {
 
   @Override
   public void unsubscribe(UnsubscribeRequest request, StreamObserver<UnsubscribeResponse> client) {
-    problems.answer(
+    errors.answer(
         client,
         () -> {
           service.unsubscribe(request.getSubscriberId(), CallDeadline.remaining());

@@ -4,7 +4,7 @@
  */
 package io.quorate.cluster.impl.management.net;
 
-import io.quorate.cluster.impl.management.Dispatcher;
+import io.quorate.cluster.impl.management.HttpRouter;
 import io.quorate.cluster.impl.management.Json;
 import io.quorate.cluster.impl.management.ManagementService;
 import io.quorate.cluster.impl.management.ManagementSettings;
@@ -23,24 +23,24 @@ import org.apache.ratis.thirdparty.io.grpc.ServerInterceptor;
 import org.apache.ratis.thirdparty.io.grpc.ServerInterceptors;
 import org.apache.ratis.thirdparty.io.grpc.ServerServiceDefinition;
 
-/** The services that the port offers over gRPC, and what their calls may take. */
+/** The gRPC services of the port, and the limits of their calls. */
 final class GrpcServices {
   private final List<ServerServiceDefinition> services;
   private final Map<String, MethodDescriptor<?, ?>> methods = new HashMap<>();
   private final MethodBounds bounds;
 
-  /** Calls that wait share the given places. */
+  /** Calls that wait share the given permits. */
   GrpcServices(
       ManagementSettings settings,
       ManagementService service,
-      Dispatcher dispatcher,
+      HttpRouter router,
       Json json,
-      Semaphore places,
+      Semaphore permits,
       Executor threads,
-      RequestAuthorizer guard) {
-    this.bounds = new MethodBounds(settings.maxBodyBytes(), places);
+      RequestAuthorizer authorizer) {
+    this.bounds = new MethodBounds(settings.maxBodyBytes(), permits);
     List<ServerServiceDefinition> own =
-        Stream.of(new GrpcManagement(service), new GrpcReplication(service, threads, guard))
+        Stream.of(new GrpcManagement(service), new GrpcReplication(service, threads, authorizer))
             .map(BindableService::bindService)
             .toList();
     List<String> names = own.stream().map(one -> one.getServiceDescriptor().getName()).toList();
@@ -49,15 +49,18 @@ final class GrpcServices {
             .map(BindableService::bindService);
     Stream<ServerServiceDefinition> goClients =
         Stream.of(
-            new GoClients(dispatcher, json).service(),
-            new GoSubscribers(service, json, threads, guard).service());
+            new GoClients(router, json).service(),
+            new GoSubscribers(service, json, threads, authorizer).service());
     List<ServerInterceptor> interceptors =
-        List.of(GrpcCaller.interceptor(), new CallPlaces(bounds), new GrpcGuard(guard));
+        List.of(
+            GrpcCaller.interceptor(),
+            new ConcurrencyLimiter(bounds),
+            new GrpcAuthorizer(authorizer));
     this.services =
         Stream.of(own.stream(), everybodys, goClients)
             .flatMap(some -> some)
             .map(one -> ServerInterceptors.interceptForward(one, interceptors))
-            .map(UndecodedMessages::around)
+            .map(DecodeErrors::around)
             .toList();
     for (ServerServiceDefinition one : services) {
       one.getMethods()

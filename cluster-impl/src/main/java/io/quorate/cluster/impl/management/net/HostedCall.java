@@ -18,8 +18,8 @@ import org.apache.ratis.thirdparty.io.grpc.Status;
 import org.apache.ratis.thirdparty.io.grpc.internal.StatsTraceContext;
 
 /**
- * A call that another server has taken. That one asks for the replies and sends them, by one
- * thread; any thread may close the call, which cancels it unless it has ended.
+ * A gRPC call received by the application's own server, which pulls and sends the replies on one
+ * thread. Any thread may close the call, which cancels it unless it has ended.
  */
 public final class HostedCall implements AutoCloseable {
   /** A server that is not told when its clients break off would keep their calls for ever. */

@@ -20,8 +20,8 @@ import org.apache.ratis.thirdparty.io.grpc.Metadata;
 import org.apache.ratis.thirdparty.io.grpc.Status;
 
 /**
- * The port's gRPC services for another server of the application, which takes the calls. Roles,
- * places, limits and audit are the port's. Safe for use from any thread.
+ * Offers the management gRPC services through the application's own server. Roles, permits, limits
+ * and audit are those of the management port. Safe for use from any thread.
  */
 public final class HostedServices {
   private final GrpcCore core;
@@ -58,7 +58,7 @@ public final class HostedServices {
             GrpcCaller.attributes(client, client, certificates),
             core.trace(method, metadata),
             core.services().hasOneReply(method));
-    if (!access.takesFrom(client)) {
+    if (!access.acceptsAddress(client)) {
       call.abort(
           Status.PERMISSION_DENIED.withDescription(
               "without TLS and tokens this node answers to its own machine only; set"

@@ -39,7 +39,7 @@ final class HostedStream implements ServerStream {
   void received(byte[] message) {
     Iterator<InputStream> messages =
         List.<InputStream>of(new ByteArrayInputStream(message)).iterator();
-    tell(
+    notifyListener(
         server -> {
           server.messagesAvailable(() -> messages.hasNext() ? messages.next() : null);
           server.halfClosed();
@@ -48,21 +48,21 @@ final class HostedStream implements ServerStream {
 
   /** There is room for another reply. */
   void ready() {
-    tell(ServerStreamListener::onReady);
+    notifyListener(ServerStreamListener::onReady);
   }
 
   /** It has ended. */
   void closed(Status status) {
-    tell(server -> server.closed(status));
+    notifyListener(server -> server.closed(status));
   }
 
-  private void tell(Consumer<ServerStreamListener> news) {
+  private void notifyListener(Consumer<ServerStreamListener> event) {
     ServerStreamListener server = listener;
     if (server == null) {
       return;
     }
     try {
-      news.accept(server);
+      event.accept(server);
     } catch (RejectedExecutionException e) {
       // The node has closed, and with it ended the call.
     }

@@ -78,7 +78,7 @@ final class Http2Connection extends ChannelInboundHandlerAdapter {
         new IdleStateHandler(0, 0, settings.idleTimeout().toMillis(), TimeUnit.MILLISECONDS),
         new WriteTimeoutHandler(settings.transferTimeout().toMillis(), TimeUnit.MILLISECONDS),
         codec,
-        new WantedFrames(codec.connection()),
+        new FrameFloodFilter(codec.connection()),
         new Http2MultiplexHandler(
             new ChannelInitializer<Channel>() {
               @Override

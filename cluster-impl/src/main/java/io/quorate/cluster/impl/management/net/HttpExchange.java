@@ -97,7 +97,7 @@ final class HttpExchange implements Runnable {
   public void run() {
     boolean served = false;
     try {
-      switch (service.dispatcher().handle(this::translated)) {
+      switch (service.router().handle(this::translated)) {
         case Reply reply -> context.executor().execute(() -> send(reply));
         case StreamedAnswer answer -> send(answer);
       }
@@ -149,13 +149,13 @@ final class HttpExchange implements Runnable {
   /** Answers what nobody is asked about; by the channel's thread. */
   void refuse(Problem problem) {
     // What follows cannot be told from a next request.
-    send(service.dispatcher().failed("", problem.withHeader("Connection", "close")));
+    send(service.router().failed("", problem.withHeader("Connection", "close")));
   }
 
   private void send(Reply reply) {
     answering = true;
     boolean goesOn =
-        exchanges.goesOn(this, request)
+        exchanges.keepsAlive(this, request)
             && HttpUtil.isKeepAlive(request)
             && !reply.headers().containsKey("Connection");
     DefaultFullHttpResponse response =

@@ -171,13 +171,13 @@ final class HttpExchanges extends ChannelInboundHandlerAdapter {
    * Whether another request may follow an answer that is about to be sent. A client that was not
    * asked for its body may send it or not, which nobody could tell from a next request.
    */
-  boolean goesOn(HttpExchange exchange, HttpRequest request) {
+  boolean keepsAlive(HttpExchange exchange, HttpRequest request) {
     return !last && (exchange.body().ended() || !HttpUtil.is100ContinueExpected(request));
   }
 
   /** An answer was taken by the connection. */
-  void answered(ChannelHandlerContext context, HttpExchange exchange, boolean goesOn) {
-    if (!http2 && !goesOn) {
+  void answered(ChannelHandlerContext context, HttpExchange exchange, boolean keepsAlive) {
+    if (!http2 && !keepsAlive) {
       linger();
     } else if (exchange.body().ended()) {
       next(context);
@@ -215,7 +215,7 @@ final class HttpExchanges extends ChannelInboundHandlerAdapter {
       shutdownOutput();
     } else {
       // RFC 8446 §6.1: without it a client of TLS takes the answer before for cut off.
-      tls.closeOutbound().addListener(told -> shutdownOutput());
+      tls.closeOutbound().addListener(closed -> shutdownOutput());
     }
   }
 

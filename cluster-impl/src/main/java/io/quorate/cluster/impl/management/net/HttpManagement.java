@@ -5,9 +5,9 @@
 package io.quorate.cluster.impl.management.net;
 
 import io.quorate.cluster.ClusterStartException;
-import io.quorate.cluster.impl.management.Dispatcher;
 import io.quorate.cluster.impl.management.EventStreams;
 import io.quorate.cluster.impl.management.HostHeaderCheck;
+import io.quorate.cluster.impl.management.HttpRouter;
 import io.quorate.cluster.impl.management.Json;
 import io.quorate.cluster.impl.management.ManagementService;
 import io.quorate.cluster.impl.management.ManagementSettings;
@@ -65,16 +65,18 @@ public final class HttpManagement implements AutoCloseable {
     this.tls = tls;
     this.requests = threads.virtual("management");
     this.loopThreads = threads.platform("management-port");
-    Semaphore places = new Semaphore(settings.maxRequests());
+    Semaphore permits = new Semaphore(settings.maxRequests());
     HostHeaderCheck names =
-        access.asks() ? HostHeaderCheck.ANY : HostHeaderCheck.of(settings.host(), advertisedHost);
-    RequestAuthorizer guard = new RequestAuthorizer(access, access.audit(), names);
-    EventStreams streams = new EventStreams(service, json, settings, guard);
-    Dispatcher dispatcher = new Dispatcher(service, json, streams, places, guard);
-    this.http = new HttpService(dispatcher, requests, settings);
+        access.requiresAuthentication()
+            ? HostHeaderCheck.ANY
+            : HostHeaderCheck.of(settings.host(), advertisedHost);
+    RequestAuthorizer authorizer = new RequestAuthorizer(access, access.audit(), names);
+    EventStreams streams = new EventStreams(service, json, settings, authorizer);
+    HttpRouter router = new HttpRouter(service, json, streams, permits, authorizer);
+    this.http = new HttpService(router, requests, settings);
     this.grpc =
         new GrpcCore(
-            new GrpcServices(settings, service, dispatcher, json, places, requests, guard),
+            new GrpcServices(settings, service, router, json, permits, requests, authorizer),
             settings,
             requests,
             threads.scheduler("management-timer"));

@@ -10,9 +10,9 @@ import java.util.concurrent.Semaphore;
 import org.apache.ratis.thirdparty.io.grpc.MethodDescriptor;
 
 /**
- * The bounds of each method's calls. Callers that show a role share places by what their calls wait
- * for. Those of the open methods, who may be anybody, share none: each connection has its own, so
- * that strangers keep out neither each other nor those who may do more.
+ * The limits of each gRPC method. Methods that require a role share permits, grouped by what their
+ * calls wait for. Public methods have permits per connection, so that anonymous callers can lock
+ * out neither each other nor authorized ones.
  */
 final class MethodBounds {
   private static final int MAX_STREAMS = 1_024;
@@ -35,22 +35,23 @@ final class MethodBounds {
   private final CallBounds openCalls;
   private final CallBounds openStreams;
 
-  /** Calls that wait share the given places. */
+  /** Calls that wait share the given permits. */
   MethodBounds(long maxBodyBytes, Semaphore waiting) {
     int bytes = (int) Math.min(maxBodyBytes, Integer.MAX_VALUE);
-    this.calls = new CallBounds(bytes, Places.shared(waiting));
+    this.calls = new CallBounds(bytes, CallPermits.shared(waiting));
     // As requests of HTTP they take one of the others besides.
-    this.requests = new CallBounds(bytes, Places.shared(new Semaphore(waiting.availablePermits())));
-    this.streams = new CallBounds(bytes, Places.shared(new Semaphore(MAX_STREAMS)));
-    this.acks = new CallBounds(bytes, Places.shared(new Semaphore(MAX_ACKS)));
+    this.requests =
+        new CallBounds(bytes, CallPermits.shared(new Semaphore(waiting.availablePermits())));
+    this.streams = new CallBounds(bytes, CallPermits.shared(new Semaphore(MAX_STREAMS)));
+    this.acks = new CallBounds(bytes, CallPermits.shared(new Semaphore(MAX_ACKS)));
     int openBytes = Math.min(bytes, OPEN_MESSAGE_BYTES);
-    this.openCalls = new CallBounds(openBytes, Places.ofEachConnection(OPEN_PER_CONNECTION));
-    this.openStreams = new CallBounds(openBytes, Places.ofEachConnection(OPEN_PER_CONNECTION));
+    this.openCalls = new CallBounds(openBytes, CallPermits.perConnection(OPEN_PER_CONNECTION));
+    this.openStreams = new CallBounds(openBytes, CallPermits.perConnection(OPEN_PER_CONNECTION));
   }
 
   CallBounds of(MethodDescriptor<?, ?> method) {
     boolean once = method.getType().serverSendsOneMessage();
-    if (GrpcGuard.isOpen(method)) {
+    if (GrpcAuthorizer.isOpen(method)) {
       return once ? openCalls : openStreams;
     }
     if (!once) {

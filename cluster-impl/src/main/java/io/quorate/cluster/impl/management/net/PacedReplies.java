@@ -11,8 +11,8 @@ import org.apache.ratis.thirdparty.io.grpc.stub.ServerCallStreamObserver;
 import org.apache.ratis.thirdparty.io.grpc.stub.StreamObserver;
 
 /**
- * A call that is answered by many messages, from a thread of its own that waits while the client is
- * slow. What it has not taken stays where it comes from.
+ * Sends the replies of a server-streaming call from its own thread, which blocks while the client
+ * is slow. The backlog stays at its source.
  */
 final class PacedReplies<R> {
   /** What answers a call. */
@@ -32,7 +32,7 @@ final class PacedReplies<R> {
 
   /** Answers a call that has just begun. */
   static <R> void start(
-      StreamObserver<R> client, GrpcProblems problems, Executor threads, Source<R> source) {
+      StreamObserver<R> client, GrpcErrorMapper errors, Executor threads, Source<R> source) {
     PacedReplies<R> replies = new PacedReplies<>(client);
     threads.execute(
         Context.current()
@@ -44,22 +44,22 @@ final class PacedReplies<R> {
                     // The port has closed, and nobody is there to be told.
                     Thread.currentThread().interrupt();
                   } catch (RuntimeException | Error e) {
-                    client.onError(problems.of(e));
+                    client.onError(errors.of(e));
                   }
                 }));
   }
 
   /** Whether nobody takes anything any more. */
-  boolean over() {
+  boolean isOver() {
     return client.isCancelled();
   }
 
   /** Waits until the client has room, and sends; does nothing when it has left. */
   void send(R message) throws InterruptedException {
-    while (!client.isReady() && !over()) {
+    while (!client.isReady() && !isOver()) {
       changes.acquire();
     }
-    if (!over()) {
+    if (!isOver()) {
       client.onNext(message);
     }
   }

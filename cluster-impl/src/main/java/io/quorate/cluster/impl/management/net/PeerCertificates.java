@@ -15,7 +15,7 @@ import org.apache.ratis.thirdparty.io.netty.handler.codec.http2.Http2StreamChann
 import org.apache.ratis.thirdparty.io.netty.handler.ssl.SslHandler;
 import org.jspecify.annotations.Nullable;
 
-/** What the client of a connection has shown of itself in the handshake of TLS. */
+/** The certificates that a client presented in the TLS handshake. */
 final class PeerCertificates {
   private PeerCertificates() {}
 

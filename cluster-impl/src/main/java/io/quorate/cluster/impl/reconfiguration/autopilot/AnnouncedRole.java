@@ -9,7 +9,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 
-/** What a node is there for, as it announces it. */
+/** The role that a node announces through membership. */
 public enum AnnouncedRole {
   /** Holds the state and votes. */
   VOTER,
@@ -59,8 +59,8 @@ public enum AnnouncedRole {
   }
 
   /**
-   * What a node in this place does that it is not there for, and the way out. A role counts when a
-   * node enters: it keeps the vote that it had before it was set otherwise.
+   * A warning if the node's place in the configuration contradicts its role. The role applies when
+   * a node joins: a voter keeps its vote if the setting changes later.
    */
   public Optional<String> contradiction(Standing standing) {
     boolean against =

@@ -14,13 +14,13 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides what a leader should do about the configuration next, one change at a time: clean up,
- * then let vote, then bring in. It counts time from when this node began to lead, so a new leader
- * waits in full once more. Confined to one thread.
+ * Plans the leader's next configuration change: removals first, then promotions, then additions.
+ * Timers start when this node becomes leader, so a new leader waits in full again. Confined to one
+ * thread.
  */
 public final class Autopilot {
   private final AutopilotSettings settings;
-  private final StabilityTimers clocks = new StabilityTimers();
+  private final StabilityTimers timers = new StabilityTimers();
 
   /** Autopilot with these settings; it has seen nothing yet. */
   public Autopilot(AutopilotSettings settings) {
@@ -29,20 +29,20 @@ public final class Autopilot {
 
   /** Forgets what was seen, as this node does not lead any more. */
   public void reset() {
-    clocks.reset();
+    timers.reset();
   }
 
   /**
-   * Looks at all nodes.
+   * Updates the timers and plans the next step.
    *
    * @param nowNanos a clock that only moves forward, such as {@link System#nanoTime}
    */
-  public Plan look(long nowNanos, List<ServerFacts> servers) {
-    clocks.keepOnly(servers.stream().map(ServerFacts::nodeId).toList());
+  public Plan plan(long nowNanos, List<ServerFacts> servers) {
+    timers.keepOnly(servers.stream().map(ServerFacts::nodeId).toList());
     Map<ServerFacts, StabilityTimers.Times> times = new LinkedHashMap<>();
     servers.stream()
         .sorted(Comparator.comparing(ServerFacts::nodeId))
-        .forEach(server -> times.put(server, clocks.look(nowNanos, server, isCaughtUp(server))));
+        .forEach(server -> times.put(server, timers.update(nowNanos, server, isCaughtUp(server))));
     Voters voters = voters(times);
     List<ServerReport> reports = new ArrayList<>();
     @Nullable Step next = null;

@@ -7,7 +7,7 @@ package io.quorate.cluster.impl.reconfiguration.autopilot;
 import java.time.Duration;
 
 /**
- * What autopilot goes by.
+ * Autopilot's limits and delays.
  *
  * @param join whether it brings discovered members into the configuration, and lets them vote
  * @param stabilization how long a listener must be seen and caught up before it votes

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What autopilot found at one moment.
+ * Autopilot's next step, and its report on each node.
  *
  * @param next the change that is due, if any
  * @param servers every node that is seen or configured, by id

@@ -11,11 +11,11 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * For how long nodes have been as they are. What is timed of one standing, or of one incarnation,
- * says nothing of another. Confined to one thread.
+ * Measures how long each node has been in its current state. A node's timers restart when its
+ * incarnation or its place in the configuration changes. Confined to one thread.
  */
 final class StabilityTimers {
-  private final Map<String, ObservedNode> seen = new HashMap<>();
+  private final Map<String, Observation> seen = new HashMap<>();
 
   /**
    * Two times of one node.
@@ -26,12 +26,12 @@ final class StabilityTimers {
   record Times(Duration steady, Duration caughtUp) {}
 
   /** How a node was, and since when; without a second time it was not caught up. */
-  private record ObservedNode(ServerFacts facts, long sinceNanos, @Nullable Long caughtUpNanos) {
+  private record Observation(ServerFacts facts, long sinceNanos, @Nullable Long caughtUpNanos) {
     boolean isOfSameNode(ServerFacts now) {
       return facts.standing() == now.standing() && facts.incarnation().equals(now.incarnation());
     }
 
-    boolean isAs(ServerFacts now) {
+    boolean hasSameLiveness(ServerFacts now) {
       return facts.inView() == now.inView() && facts.isGone() == now.isGone();
     }
   }
@@ -44,22 +44,24 @@ final class StabilityTimers {
     seen.keySet().retainAll(nodeIds);
   }
 
-  Times look(long nowNanos, ServerFacts server, boolean caughtUp) {
-    ObservedNode before = seen.get(server.nodeId());
+  Times update(long nowNanos, ServerFacts server, boolean caughtUp) {
+    Observation before = seen.get(server.nodeId());
     if (before != null && !before.isOfSameNode(server)) {
       before = null;
     }
-    long since = before != null && before.isAs(server) ? before.sinceNanos : nowNanos;
+    long since = before != null && before.hasSameLiveness(server) ? before.sinceNanos : nowNanos;
     Long caughtUpSince =
         !caughtUp
             ? null
             : before == null || before.caughtUpNanos == null ? nowNanos : before.caughtUpNanos;
-    seen.put(server.nodeId(), new ObservedNode(server, since, caughtUpSince));
-    return new Times(Duration.ofNanos(nowNanos - since), known(nowNanos, server, caughtUpSince));
+    seen.put(server.nodeId(), new Observation(server, since, caughtUpSince));
+    return new Times(
+        Duration.ofNanos(nowNanos - since), caughtUpAtLastAnswer(nowNanos, server, caughtUpSince));
   }
 
   /** What it has been since its last answer is not known. */
-  private static Duration known(long nowNanos, ServerFacts server, @Nullable Long sinceNanos) {
+  private static Duration caughtUpAtLastAnswer(
+      long nowNanos, ServerFacts server, @Nullable Long sinceNanos) {
     long answered = nowNanos - server.sinceAnswer().orElse(Duration.ZERO).toNanos();
     return sinceNanos == null
         ? Duration.ZERO

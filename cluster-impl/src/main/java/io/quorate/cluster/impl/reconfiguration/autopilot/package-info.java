@@ -3,8 +3,8 @@
  * SPDX-License-Identifier: Apache-2.0
  */
 /**
- * Which node should enter, vote in or leave the configuration, and why not. Decides only; nothing
- * here changes anything, blocks or keeps a thread.
+ * Decides which node to add, promote or remove next, and explains why others wait. Nothing here
+ * blocks, owns a thread or changes the cluster: {@code AutopilotRunner} executes the steps.
  */
 @NullMarked
 package io.quorate.cluster.impl.reconfiguration.autopilot;

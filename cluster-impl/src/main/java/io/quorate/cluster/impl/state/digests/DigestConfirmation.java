@@ -10,11 +10,11 @@ import io.quorate.cluster.impl.rpc.CallKind;
 import io.quorate.cluster.impl.rpc.Links;
 import io.quorate.cluster.impl.rpc.RemoteRefusal;
 import io.quorate.cluster.impl.state.HaltSwitch;
+import io.quorate.cluster.impl.threads.Futures;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
 import java.util.function.LongFunction;
 import java.util.function.Supplier;
@@ -23,9 +23,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Halts this node when others have another digest than it has. Whoever gets a message in can say so
- * in their names, so they are called, where the called is who it is called; what they answer
- * counts. Confined to the scheduler's thread.
+ * Confirms a digest mismatch, and halts this node if it is outvoted. A broadcast can be forged, so
+ * the voters are called directly and their replies are counted. Confined to the scheduler's thread.
  */
 final class DigestConfirmation {
   private static final Logger LOG = LoggerFactory.getLogger(DigestConfirmation.class);
@@ -66,79 +65,80 @@ final class DigestConfirmation {
   }
 
   /** A message says that another node has another digest. */
-  void begin(OpenQuestion question) {
-    OptionalLong own = question.own();
-    if (!question.isBegun() && own.isPresent()) {
+  void begin(DigestComparison comparison) {
+    OptionalLong own = comparison.own();
+    if (!comparison.isConfirming() && own.isPresent()) {
       LOG.debug(
           "{}: at index {} others are said to have another digest; asking them",
           nodeId,
-          question.question().index());
-      vote(question, nodeId, own.getAsLong());
-      round(question);
+          comparison.question().index());
+      vote(comparison, nodeId, own.getAsLong());
+      round(comparison);
     }
   }
 
   /** Now and then: calls those once more whose digests are not known. */
-  void again(OpenQuestion question) {
-    if (question.isBegun()) {
-      round(question);
+  void retry(DigestComparison comparison) {
+    if (comparison.isConfirming()) {
+      round(comparison);
     }
   }
 
-  private void round(OpenQuestion question) {
+  private void round(DigestComparison comparison) {
     if (halt.isHalted()) {
       return;
     }
-    if (!question.takeRound(ROUNDS)) {
-      if (question.end()) {
-        votes.end(question, view.get()).ifPresent(outvoted -> halt(question.question(), outvoted));
+    if (!comparison.takeRound(ROUNDS)) {
+      if (comparison.end()) {
+        votes
+            .end(comparison, view.get())
+            .ifPresent(outvoted -> halt(comparison.question(), outvoted));
       }
       return;
     }
     for (Peer peer : view.get().peers()) {
-      if (peer.voter() && !peer.nodeId().equals(nodeId) && question.call(peer.nodeId())) {
+      if (peer.voter() && !peer.nodeId().equals(nodeId) && comparison.tryStartCall(peer.nodeId())) {
         CompletableFuture<byte[]> unused =
             links
-                .call(peer, CallKind.DIGEST, question.question().encode())
+                .call(peer, CallKind.DIGEST, comparison.question().encode())
                 .whenCompleteAsync(
-                    (answer, failure) -> ended(question, peer.nodeId(), answer, failure),
+                    (answer, failure) -> onCallEnded(comparison, peer.nodeId(), answer, failure),
                     scheduler);
       }
     }
   }
 
-  private void ended(
-      OpenQuestion question, String peer, byte @Nullable [] answer, @Nullable Throwable failure) {
-    question.ended(peer);
+  private void onCallEnded(
+      DigestComparison comparison,
+      String peer,
+      byte @Nullable [] answer,
+      @Nullable Throwable failure) {
+    comparison.onCallEnded(peer);
     if (answer != null) {
       DigestAnswer.decode(answer)
-          .filter(found -> found.question().equals(question.question()))
-          .ifPresent(found -> vote(question, peer, found.digest()));
+          .filter(found -> found.question().equals(comparison.question()))
+          .ifPresent(found -> vote(comparison, peer, found.digest()));
     } else if (isOlder(failure)) {
-      Optional<Long> told = question.told(peer);
-      told.ifPresent(digest -> vote(question, peer, digest));
+      Optional<Long> announced = comparison.announced(peer);
+      announced.ifPresent(digest -> vote(comparison, peer, digest));
     } else {
       LOG.debug("{}: {} does not tell its digest", nodeId, peer, failure);
     }
   }
 
-  /** A node of before answers that it does not know the call; what was told in its name counts. */
+  /** An older version refuses the call; its broadcast digest counts instead. */
   private static boolean isOlder(@Nullable Throwable failure) {
-    Throwable cause =
-        failure instanceof CompletionException && failure.getCause() != null
-            ? failure.getCause()
-            : failure;
-    return cause instanceof RemoteRefusal;
+    return failure != null && Futures.cause(failure) instanceof RemoteRefusal;
   }
 
-  private void vote(OpenQuestion question, String from, long digest) {
-    question.settled(from);
+  private void vote(DigestComparison comparison, String from, long digest) {
+    comparison.markConfirmed(from);
     if (halt.isHalted()) {
       return;
     }
     votes
-        .add(from, new DigestAnswer(question.question(), digest), view.get())
-        .ifPresent(outvoted -> halt(question.question(), outvoted));
+        .add(from, new DigestAnswer(comparison.question(), digest), view.get())
+        .ifPresent(outvoted -> halt(comparison.question(), outvoted));
   }
 
   private void halt(DigestQuestion question, DigestVotes.Outvoted outvoted) {
@@ -151,7 +151,7 @@ final class DigestConfirmation {
     CompletableFuture<Void> unused =
         difference
             .find(other, question)
-            .thenAccept(first -> first.ifPresent(index -> halt.explain(inWords(index, other))))
+            .thenAccept(first -> first.ifPresent(index -> halt.explain(describe(index, other))))
             .exceptionally(
                 failure -> {
                   LOG.debug("{}: {} does not tell its digests", nodeId, other, failure);
@@ -159,7 +159,7 @@ final class DigestConfirmation {
                 });
   }
 
-  private String inWords(long index, Peer other) {
+  private String describe(long index, Peer other) {
     List<String> operations = called.apply(index);
     return "the first entry with another result than on "
         + other.nodeId()

@@ -20,11 +20,12 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /**
- * Nodes compare the rolling digests of their applied outcomes. The leader names an index now and
- * then, every node tells its digest there; where one differs from this node's, {@link
- * DigestConfirmation} finds out whether this node has to halt. What nodes of another cluster say,
- * which may see this one and may have nodes of the same names, is nothing to it, nor what is said
- * of an index that nobody asked for. Confined to the scheduler's thread, but for {@link #answer}.
+ * Compares the rolling digests of applied outcomes between nodes. The leader periodically names an
+ * index, and every node broadcasts its digest at that index. On a mismatch, {@link
+ * DigestConfirmation} decides whether this node halts.
+ *
+ * <p>Messages from other clusters, whose nodes may have the same ids, and digests that were not
+ * requested are ignored. Confined to the scheduler's thread, except for {@link #answer}.
  */
 public final class DigestExchange {
   private static final byte[] UNKNOWN = new byte[0];
@@ -33,14 +34,14 @@ public final class DigestExchange {
   private final LongFunction<OptionalLong> digests;
   private final Supplier<RaftView> view;
   private final BooleanSupplier halted;
-  private final Telling telling;
+  private final Broadcaster broadcaster;
   private final DigestConfirmation confirmation;
-  private final OpenQuestions questions = new OpenQuestions();
+  private final DigestComparisons comparisons = new DigestComparisons();
   private long lastAsked = -1;
 
-  /** Tells all members something. */
+  /** Sends a message to all members. */
   @FunctionalInterface
-  interface Telling {
+  interface Broadcaster {
     void broadcast(byte kind, byte[] payload);
   }
 
@@ -55,13 +56,13 @@ public final class DigestExchange {
       LongFunction<OptionalLong> digests,
       Supplier<RaftView> view,
       BooleanSupplier halted,
-      Telling telling,
+      Broadcaster broadcaster,
       DigestConfirmation confirmation) {
     this.applied = applied;
     this.digests = digests;
     this.view = view;
     this.halted = halted;
-    this.telling = telling;
+    this.broadcaster = broadcaster;
     this.confirmation = confirmation;
   }
 
@@ -91,80 +92,80 @@ public final class DigestExchange {
   }
 
   /** On the leader, now and then: asks all for their digest at the newest index. */
-  public void ask() {
+  public void requestDigests() {
     RaftView now = view.get();
     long index = applied.getAsLong();
     if (now.leaderReady() && now.clusterId().isPresent() && index > lastAsked) {
       lastAsked = index;
       DigestQuestion question = new DigestQuestion(now.clusterId().get(), index);
-      telling.broadcast(MessageKinds.DIGEST_ASK, question.encode());
-      questions.open(question);
-      look();
+      broadcaster.broadcast(MessageKinds.DIGEST_ASK, question.encode());
+      comparisons.open(question);
+      tick();
     }
   }
 
   /** A leader asks for the digest at an index. */
-  public void asked(byte[] message) {
+  public void onRequest(byte[] message) {
     DigestQuestion.decode(message)
         .filter(question -> question.isOf(view.get()))
         .ifPresent(
             question -> {
-              questions.open(question);
-              look();
+              comparisons.open(question);
+              tick();
             });
   }
 
-  /** Often: tells the digests that were asked for before this node had applied as much. */
-  public void look() {
-    for (OpenQuestion question : questions.due(applied.getAsLong())) {
-      OptionalLong digest = digests.apply(question.question().index());
-      if (digest.isPresent() && question.question().isOf(view.get()) && !halted.getAsBoolean()) {
-        question.own(digest.getAsLong());
-        questions.answered(question);
-        tell(question);
-        compare(question);
+  /** Announces the requested digests whose index this node has applied by now. */
+  public void tick() {
+    for (DigestComparison comparison : comparisons.due(applied.getAsLong())) {
+      OptionalLong digest = digests.apply(comparison.question().index());
+      if (digest.isPresent() && comparison.question().isOf(view.get()) && !halted.getAsBoolean()) {
+        comparison.setOwn(digest.getAsLong());
+        comparisons.answered(comparison);
+        announce(comparison);
+        compare(comparison);
       }
     }
   }
 
-  private void tell(OpenQuestion question) {
-    long digest = question.own().orElseThrow();
-    telling.broadcast(
-        MessageKinds.DIGEST_TELL, new DigestAnswer(question.question(), digest).encode());
+  private void announce(DigestComparison comparison) {
+    long digest = comparison.own().orElseThrow();
+    broadcaster.broadcast(
+        MessageKinds.DIGEST_TELL, new DigestAnswer(comparison.question(), digest).encode());
   }
 
-  /** Another node told its digest. */
-  public void told(String from, byte[] message) {
+  /** Handles the digest that another node has announced. */
+  public void onDigest(String from, byte[] message) {
     RaftView now = view.get();
     DigestAnswer.decode(message)
         .filter(answer -> answer.question().isOf(now) && now.peer(from).isPresent())
         .ifPresent(
             answer ->
-                questions
+                comparisons
                     .find(answer.question().index())
                     .ifPresent(
-                        question -> {
-                          question.told(from, answer.digest());
-                          compare(question);
+                        comparison -> {
+                          comparison.onAnnounced(from, answer.digest());
+                          compare(comparison);
                         }));
   }
 
-  private void compare(OpenQuestion question) {
-    if (question.differs()) {
-      confirmation.begin(question);
+  private void compare(DigestComparison comparison) {
+    if (comparison.differs()) {
+      confirmation.begin(comparison);
     }
   }
 
   /**
-   * Now and then: what could not be found out is tried again. Who has halted cannot be called, and
-   * tells those who may have to decide without it.
+   * Retries open confirmations; called periodically. A halted node cannot be called, so it repeats
+   * its broadcast for those that must decide without it.
    */
   public void confirm() {
-    for (OpenQuestion question : questions.answered()) {
+    for (DigestComparison comparison : comparisons.answered()) {
       if (!halted.getAsBoolean()) {
-        confirmation.again(question);
-      } else if (question.isBegun() && question.takeRound(DigestConfirmation.ROUNDS)) {
-        tell(question);
+        confirmation.retry(comparison);
+      } else if (comparison.isConfirming() && comparison.takeRound(DigestConfirmation.ROUNDS)) {
+        announce(comparison);
       }
     }
   }

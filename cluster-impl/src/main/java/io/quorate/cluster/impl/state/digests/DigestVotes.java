@@ -14,8 +14,8 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * Digests of nodes, by index, and what follows for this one. Where no value has a majority the
- * largest group goes on, and of equal ones the leader's. Not for use from several threads.
+ * Counts the voters' digests at each index and decides whether this node is outvoted. Without a
+ * majority the largest group wins, and the leader's group wins a tie. Not thread-safe.
  */
 final class DigestVotes {
   private static final int OPEN_QUESTIONS = 16;
@@ -24,7 +24,7 @@ final class DigestVotes {
    * This node has to halt.
    *
    * @param by a node that has another digest, the leader if it has
-   * @param reason what was told
+   * @param reason the message for the operator
    */
   record Outvoted(String by, String reason) {}
 
@@ -49,20 +49,21 @@ final class DigestVotes {
   }
 
   /**
-   * Nobody is called any more. Where a majority has answered and not all have, which decided then,
-   * the others count by what they told before, as nodes do that have halted; one that told nothing
-   * may know better, and decides nothing.
+   * Decides after the last round of calls, if a majority but not all voters have replied. The
+   * others, which may have halted, count with the digest they announced, if any.
    */
-  Optional<Outvoted> end(OpenQuestion question, RaftView now) {
-    long index = question.question().index();
-    Map<String, Long> told = votes.getOrDefault(index, Map.of());
-    long answered = voters(now).filter(told::containsKey).count();
-    if (!question.question().isOf(now)
+  Optional<Outvoted> end(DigestComparison comparison, RaftView now) {
+    long index = comparison.question().index();
+    Map<String, Long> digests = votes.getOrDefault(index, Map.of());
+    long answered = voters(now).filter(digests::containsKey).count();
+    if (!comparison.question().isOf(now)
         || answered < now.majority()
         || answered == voters(now).count()) {
       return Optional.empty();
     }
-    voters(now).forEach(id -> question.told(id).ifPresent(digest -> told.putIfAbsent(id, digest)));
+    voters(now)
+        .forEach(
+            id -> comparison.announced(id).ifPresent(digest -> digests.putIfAbsent(id, digest)));
     return count(index, now);
   }
 
@@ -71,25 +72,25 @@ final class DigestVotes {
   }
 
   private Optional<Outvoted> count(long index, RaftView now) {
-    Map<String, Long> told = votes.getOrDefault(index, Map.of());
-    Long own = told.get(nodeId);
-    return own == null || agrees(own, told, now)
+    Map<String, Long> digests = votes.getOrDefault(index, Map.of());
+    Long own = digests.get(nodeId);
+    return own == null || agrees(own, digests, now)
         ? Optional.empty()
         : Optional.of(
             new Outvoted(
-                other(own, told, now),
+                other(own, digests, now),
                 "at index "
                     + index
                     + " this node's state differs from that of others ("
-                    + told
+                    + digests
                     + "); a replicated method is not deterministic, or memory or disk is bad;"
                     + " docs/operations/skip-an-entry.md says what to do, and when clusterctl"
                     + " recover --skip-entry helps"));
   }
 
-  private static String other(long own, Map<String, Long> told, RaftView now) {
+  private static String other(long own, Map<String, Long> digests, RaftView now) {
     List<String> others =
-        told.entrySet().stream()
+        digests.entrySet().stream()
             .filter(one -> one.getValue() != own)
             .map(Map.Entry::getKey)
             .sorted()
@@ -97,16 +98,16 @@ final class DigestVotes {
     return now.leader().map(Peer::nodeId).filter(others::contains).orElse(others.get(0));
   }
 
-  private static boolean agrees(long own, Map<String, Long> told, RaftView now) {
+  private static boolean agrees(long own, Map<String, Long> digests, RaftView now) {
     Map<Long, Integer> counts = new HashMap<>();
     int voters = 0;
-    int heard = 0;
+    int answered = 0;
     for (Peer peer : now.peers()) {
       if (peer.voter()) {
         voters++;
-        Long digest = told.get(peer.nodeId());
+        Long digest = digests.get(peer.nodeId());
         if (digest != null) {
-          heard++;
+          answered++;
           counts.merge(digest, 1, Integer::sum);
         }
       }
@@ -114,14 +115,14 @@ final class DigestVotes {
     int most = counts.values().stream().mapToInt(Integer::intValue).max().orElse(0);
     int mine = counts.getOrDefault(own, 0);
     boolean majorityElsewhere = most > voters / 2 && mine < most;
-    boolean allHeard = heard == voters && counts.size() > 1;
-    Long leaders = now.leader().map(leader -> told.get(leader.nodeId())).orElse(null);
+    boolean allAnswered = answered == voters && counts.size() > 1;
+    Long leaders = now.leader().map(leader -> digests.get(leader.nodeId())).orElse(null);
     boolean lostTie =
-        allHeard
+        allAnswered
             && mine == most
             && leaders != null
             && counts.getOrDefault(leaders, 0) == most
             && leaders != own;
-    return !majorityElsewhere && !(allHeard && mine < most) && !lostTie;
+    return !majorityElsewhere && !(allAnswered && mine < most) && !lostTie;
   }
 }

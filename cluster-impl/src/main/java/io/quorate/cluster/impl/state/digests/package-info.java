@@ -3,8 +3,9 @@
  * SPDX-License-Identifier: Apache-2.0
  */
 /**
- * Nodes compare digests of what they have applied: one that differs from a majority has a state
- * that its log does not explain, and halts.
+ * Detects replicas that have diverged. Nodes compare digests of the outcomes that they have
+ * applied, and a node that differs from the majority halts. Start reading at {@code
+ * DigestExchange}.
  */
 @NullMarked
 package io.quorate.cluster.impl.state.digests;

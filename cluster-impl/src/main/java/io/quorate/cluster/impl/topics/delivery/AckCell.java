@@ -50,25 +50,25 @@ final class AckCell {
   /** The subscriber was registered anew, and its position counts for that, too. */
   void registered(long anew) {
     registered = anew;
-    tellAgain();
+    reportAgain();
   }
 
   /** Acknowledges; by one thread at a time. */
   void acknowledge(long to) {
     if (to > position) {
       position = to;
-      tellAgain();
+      reportAgain();
     }
   }
 
-  /** The position has to be told, whether or not it changed. */
-  void tellAgain() {
+  /** Queues the position for the next report, whether or not it changed. */
+  void reportAgain() {
     if (waiting.compareAndSet(false, true)) {
       changed.accept(this);
     }
   }
 
-  /** What there is to tell now; a change from here on is told by another telling. */
+  /** The position to report now; a later change queues the cell again. */
   CursorMove take() {
     waiting.set(false);
     return move();

@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -35,14 +36,15 @@ final class AckExchange {
   private static final Duration PAUSE = Duration.ofMillis(20);
 
   /** The links wait much longer for an answer that is lost; the next call tells the same. */
-  private static final Duration CALL = Duration.ofSeconds(2);
+  private static final Duration CALL_TIMEOUT = Duration.ofSeconds(2);
 
+  private static final Duration FLUSH_TIMEOUT = Duration.ofMillis(500);
   private static final Duration RETRY = Duration.ofMillis(100);
   private static final long FRESH_NANOS = Duration.ofSeconds(1).toNanos();
 
-  /** Hears of an acknowledgement that came to the leader. */
-  interface Heard {
-    void heard(String topic, Subscriber subscriber, long messages);
+  /** Called for each acknowledgement that advances a position. */
+  interface AckListener {
+    void onAck(String topic, Subscriber subscriber, long messages);
   }
 
   private record Floors(Map<String, Long> positions, long nanos) {
@@ -51,18 +53,22 @@ final class AckExchange {
 
   private final AckTable acks;
   private final LeaderLink link;
-  private final Cursors cursors;
+  private final CursorReplicator cursors;
   private final ScheduledExecutorService scheduler;
   private final Queue<AckCell> changed = new ConcurrentLinkedQueue<>();
-  private final AtomicBoolean planned = new AtomicBoolean();
+  private final AtomicBoolean scheduled = new AtomicBoolean();
 
   /** Of the topics that were asked for last, which are all that are published to. */
   private volatile Floors floors = Floors.NONE;
 
-  private volatile Heard heard = (topic, subscriber, messages) -> {};
+  private volatile AckListener listener = (topic, subscriber, messages) -> {};
   private volatile Publishers publishers = Publishers.NONE;
 
-  AckExchange(AckTable acks, LeaderLink link, Cursors cursors, ScheduledExecutorService scheduler) {
+  AckExchange(
+      AckTable acks,
+      LeaderLink link,
+      CursorReplicator cursors,
+      ScheduledExecutorService scheduler) {
     this.acks = acks;
     this.link = link;
     this.cursors = cursors;
@@ -75,23 +81,23 @@ final class AckExchange {
   }
 
   /** Sets who counts. */
-  void heard(Heard value) {
-    heard = value;
+  void listener(AckListener value) {
+    listener = value;
   }
 
-  /** A cell has a position to tell. */
+  /** A cell has a position to report. */
   void changed(AckCell cell) {
     changed.add(cell);
-    kick();
+    scheduleSoon();
   }
 
-  /** There is something to tell or to ask. */
-  void kick() {
-    plan(PAUSE);
+  /** Schedules an exchange, unless one is scheduled or running. */
+  void scheduleSoon() {
+    schedule(PAUSE);
   }
 
-  private void plan(Duration pause) {
-    if (planned.compareAndSet(false, true)) {
+  private void schedule(Duration pause) {
+    if (scheduled.compareAndSet(false, true)) {
       try {
         scheduler.schedule(this::exchange, pause.toMillis(), TimeUnit.MILLISECONDS);
       } catch (RejectedExecutionException e) {
@@ -104,17 +110,17 @@ final class AckExchange {
   long floor(String topic) {
     long own = acks.floor(topic);
     Floors last = floors;
-    Long told = last.positions().get(topic);
+    Long fromLeader = last.positions().get(topic);
     return link.leader() != LeaderLink.Leader.ELSEWHERE
             || own == AckTable.NOBODY
-            || told == null
+            || fromLeader == null
             || System.nanoTime() - last.nanos() > FRESH_NANOS
         ? own
-        : Math.max(own, told);
+        : Math.max(own, fromLeader);
   }
 
   private void exchange() {
-    planned.set(false);
+    scheduled.set(false);
     List<AckCell> cells = new ArrayList<>();
     try {
       AckMessage message = message(cells, false);
@@ -123,63 +129,64 @@ final class AckExchange {
       }
       switch (link.leader()) {
         case HERE -> {
-          answered();
-          again(message);
+          publishers.refresh();
+          scheduleIfNeeded(message);
         }
         case ELSEWHERE -> {
-          planned.set(true);
-          CompletableFuture<byte[]> call = link.tell(message.encode());
+          scheduled.set(true);
+          CompletableFuture<byte[]> call = link.sendAcks(message.encode());
           Deadlines.expire(
               call,
-              CALL,
+              CALL_TIMEOUT,
               scheduler,
-              () -> call.completeExceptionally(new TimeoutException("no answer in " + CALL)));
-          call.whenComplete((answer, failure) -> told(cells, message, answer, failure));
+              () ->
+                  call.completeExceptionally(new TimeoutException("no answer in " + CALL_TIMEOUT)));
+          call.whenComplete((answer, failure) -> onReply(cells, message, answer, failure));
         }
         case NOWHERE -> {
-          cells.forEach(AckCell::tellAgain);
-          answered();
-          plan(RETRY);
+          cells.forEach(AckCell::reportAgain);
+          publishers.refresh();
+          schedule(RETRY);
         }
       }
     } catch (RuntimeException e) {
       LOG.warn("Telling acknowledgements failed, trying again", e);
-      planned.set(false);
-      cells.forEach(AckCell::tellAgain);
-      plan(RETRY);
+      scheduled.set(false);
+      cells.forEach(AckCell::reportAgain);
+      schedule(RETRY);
     }
   }
 
-  /** What is to be told; it counts here at once. */
+  /** Collects the changed positions, which take effect on this node at once. */
   private AckMessage message(List<AckCell> cells, boolean flush) {
     List<CursorMove> moves = new ArrayList<>();
     for (AckCell cell = changed.poll(); cell != null; cell = changed.poll()) {
       cells.add(cell);
       CursorMove move = cell.take();
       moves.add(move);
-      tell(move);
+      record(move);
     }
     return new AckMessage(moves, publishers.wanted(), flush);
   }
 
-  private void tell(CursorMove move) {
-    long messages = acks.tell(move);
+  private void record(CursorMove move) {
+    long messages = acks.record(move);
     if (messages > 0) {
-      heard.heard(move.topic(), move.subscriber(), messages);
+      listener.onAck(move.topic(), move.subscriber(), messages);
     }
   }
 
-  private void told(
+  private void onReply(
       List<AckCell> cells,
       AckMessage message,
       byte @Nullable [] answer,
       @Nullable Throwable failure) {
-    planned.set(false);
+    scheduled.set(false);
     if (failure != null || answer == null) {
       LOG.debug("The leader did not hear of {}", message, failure);
-      cells.forEach(AckCell::tellAgain);
-      plan(RETRY);
-      answered();
+      cells.forEach(AckCell::reportAgain);
+      schedule(RETRY);
+      publishers.refresh();
       return;
     }
     try {
@@ -187,29 +194,25 @@ final class AckExchange {
     } catch (IOException e) {
       LOG.warn("The leader's floors cannot be read", e);
     }
-    answered();
-    again(message);
-  }
-
-  private void answered() {
     publishers.refresh();
+    scheduleIfNeeded(message);
   }
 
-  private void again(AckMessage message) {
+  private void scheduleIfNeeded(AckMessage message) {
     if (!message.wanted().isEmpty() || !changed.isEmpty()) {
-      plan(PAUSE);
+      schedule(PAUSE);
     }
   }
 
-  /** Another node tells this one, which leads. */
-  CompletableFuture<byte[]> told(byte[] body) {
+  /** On the leader: records another node's acknowledgements and returns the floors it asks for. */
+  CompletableFuture<byte[]> onMessage(byte[] body) {
     AckMessage message;
     try {
       message = AckMessage.decode(body);
     } catch (IOException e) {
       return CompletableFuture.failedFuture(e);
     }
-    message.acks().forEach(this::tell);
+    message.acks().forEach(this::record);
     if (!message.acks().isEmpty()) {
       publishers.refresh();
     }
@@ -221,12 +224,22 @@ final class AckExchange {
         : CompletableFuture.completedFuture(answer);
   }
 
-  /** Tells at once, so that it is in the log before this node goes; completes when it is. */
-  CompletableFuture<?> flush() {
+  /** Reports at once and waits briefly, so that positions are in the log before the node stops. */
+  void awaitFlush(String nodeId) {
+    try {
+      flush().get(FLUSH_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    } catch (ExecutionException | TimeoutException e) {
+      LOG.debug("{}: the last acknowledgements were not told", nodeId, e);
+    }
+  }
+
+  private CompletableFuture<?> flush() {
     AckMessage message = message(new ArrayList<>(), true);
     return switch (link.leader()) {
       case HERE -> cursors.flush();
-      case ELSEWHERE -> link.tell(message.encode());
+      case ELSEWHERE -> link.sendAcks(message.encode());
       case NOWHERE -> CompletableFuture.completedFuture(null);
     };
   }
@@ -234,6 +247,6 @@ final class AckExchange {
   /** Another leads, or in another term: it knows nothing but what is replicated. */
   void leaderChanged() {
     floors = Floors.NONE;
-    kick();
+    scheduleSoon();
   }
 }

@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What a node tells the leader now and then, and what it is told back.
+ * A node's periodic report of acknowledgements to the leader, which replies with floors.
  *
  * @param acks positions that changed, absolute
  * @param wanted topics whose floors the node needs

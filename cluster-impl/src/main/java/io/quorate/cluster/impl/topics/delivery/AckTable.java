@@ -14,9 +14,9 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 
 /**
- * Acknowledged positions that were told and may not be replicated yet: on the leader those of all,
- * elsewhere this node's own. What was told of a cursor counts for no other one that its subscriber
- * is given later. Safe for use from any thread.
+ * Acknowledged positions that may not be replicated yet: those of all nodes on the leader, this
+ * node's own elsewhere. A position applies only to the cursor it was reported for, never to a later
+ * registration of its subscriber. Safe for use from any thread.
  */
 final class AckTable {
   /** Nobody who counts reads the topic. */
@@ -24,7 +24,7 @@ final class AckTable {
 
   private final TopicTable table;
   private final Predicate<String> live;
-  private final Map<String, Map<Subscriber, Cursor>> told = new ConcurrentHashMap<>();
+  private final Map<String, Map<Subscriber, Cursor>> reported = new ConcurrentHashMap<>();
 
   AckTable(TopicTable table, Predicate<String> live) {
     this.table = table;
@@ -32,7 +32,7 @@ final class AckTable {
   }
 
   /** Notes a position; answers how far it moved. */
-  long tell(CursorMove move) {
+  long record(CursorMove move) {
     Topic topic = table.topic(move.topic()).orElse(null);
     Cursor cursor = topic == null ? null : topic.cursor(move.subscriber()).orElse(null);
     if (topic == null || cursor == null || move.registered() < cursor.registered()) {
@@ -40,7 +40,8 @@ final class AckTable {
     }
     long before = position(topic, move.subscriber(), cursor);
     // It may be ahead of what is applied here, or of a cursor that is not registered here yet.
-    told.computeIfAbsent(move.topic(), any -> new ConcurrentHashMap<>())
+    reported
+        .computeIfAbsent(move.topic(), any -> new ConcurrentHashMap<>())
         .merge(
             move.subscriber(),
             new Cursor(move.position(), move.registered()),
@@ -62,7 +63,7 @@ final class AckTable {
 
   /** Where a subscriber has got to from a cursor, as far as is known here. */
   long position(Topic topic, Subscriber subscriber, Cursor cursor) {
-    Map<Subscriber, Cursor> acks = told.get(topic.name());
+    Map<Subscriber, Cursor> acks = reported.get(topic.name());
     Cursor ack = acks == null ? null : acks.get(subscriber);
     return ack == null || ack.registered() != cursor.registered()
         ? cursor.position()
@@ -92,9 +93,9 @@ final class AckTable {
     return floor;
   }
 
-  /** Forgets what was told of cursors that are gone. */
+  /** Forgets what was reported for cursors that are gone. */
   void prune() {
-    told.forEach(
+    reported.forEach(
         (name, acks) ->
             acks.entrySet().removeIf(ack -> isGone(name, ack.getKey(), ack.getValue())));
   }
@@ -107,8 +108,8 @@ final class AckTable {
         .isEmpty();
   }
 
-  /** Forgets all that was told. */
+  /** Forgets all that was reported. */
   void clear() {
-    told.clear();
+    reported.clear();
   }
 }

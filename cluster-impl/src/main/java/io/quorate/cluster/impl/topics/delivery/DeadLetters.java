@@ -18,16 +18,16 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.UUID;
 
-/** Makes of a message that cannot be handled one that says where it was and what went wrong. */
+/** Builds the dead letter for a message that cannot be handled, with its origin and failure. */
 final class DeadLetters {
-  private static final int MOST_TEXT = 512;
-  private static final int MOST_NAME = 128;
-  private static final int MOST_HEADERS = 4_096;
+  private static final int MAX_TEXT = 512;
+  private static final int MAX_NAME = 128;
+  private static final int MAX_HEADERS = 4_096;
 
   private DeadLetters() {}
 
   /** Whether a message is one; what fails on these goes nowhere further. */
-  static boolean isOne(String topic) {
+  static boolean isDeadLetterTopic(String topic) {
     return topic.startsWith(TopicPattern.DEAD_LETTER);
   }
 
@@ -35,7 +35,7 @@ final class DeadLetters {
       StoredMessage message, Subscriber subscriber, int deliveries, Throwable failure) {
     Publication dead = message.publication();
     Map<String, String> attributes = new TreeMap<>();
-    if (dead.memory() - dead.payload().length < MOST_HEADERS) {
+    if (dead.memory() - dead.payload().length < MAX_HEADERS) {
       dead.headers().attributes().entrySet().stream()
           .limit(TopicHeaders.MAX_ATTRIBUTES - 6)
           .forEach(attribute -> attributes.put(attribute.getKey(), attribute.getValue()));
@@ -43,7 +43,7 @@ final class DeadLetters {
     attributes.put("dead-topic", dead.topic());
     attributes.put("dead-seq", Long.toString(message.seq()));
     attributes.put("dead-node", subscriber.nodeId());
-    attributes.put("dead-subscription", Utf8.clip(subscriber.name(), MOST_NAME));
+    attributes.put("dead-subscription", Utf8.clip(subscriber.name(), MAX_NAME));
     attributes.put("dead-deliveries", Integer.toString(deliveries));
     attributes.put("dead-failure", clip(Failures.text(failure)));
     TopicHeaders headers =
@@ -52,8 +52,8 @@ final class DeadLetters {
             dead.headers().key().map(DeadLetters::clip),
             Optional.of(subscriber.nodeId()),
             attributes);
-    String place = dead.topic() + '\n' + message.seq() + '\n' + subscriber;
-    String key = UUID.nameUUIDFromBytes(place.getBytes(StandardCharsets.UTF_8)).toString();
+    String origin = dead.topic() + '\n' + message.seq() + '\n' + subscriber;
+    String key = UUID.nameUUIDFromBytes(origin.getBytes(StandardCharsets.UTF_8)).toString();
     return Publication.checked(
         TopicPattern.DEAD_LETTER + dead.topic(),
         new PublishOptions(headers, Optional.of(key), Optional.empty()),
@@ -61,6 +61,6 @@ final class DeadLetters {
   }
 
   private static String clip(String text) {
-    return Utf8.clip(text, MOST_TEXT);
+    return Utf8.clip(text, MAX_TEXT);
   }
 }

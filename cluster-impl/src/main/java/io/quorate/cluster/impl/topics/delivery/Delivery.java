@@ -8,9 +8,7 @@ import io.quorate.cluster.TopicStatus;
 import io.quorate.cluster.impl.format.Publication;
 import io.quorate.cluster.impl.handlers.BoundTopic;
 import io.quorate.cluster.impl.telemetry.TopicStats;
-import io.quorate.cluster.impl.topics.Cursor;
 import io.quorate.cluster.impl.topics.StartPoint;
-import io.quorate.cluster.impl.topics.Subscriber;
 import io.quorate.cluster.impl.topics.Topic;
 import io.quorate.cluster.impl.topics.TopicCommand;
 import io.quorate.cluster.impl.topics.TopicLimits;
@@ -18,16 +16,11 @@ import io.quorate.cluster.impl.topics.TopicListener;
 import io.quorate.cluster.impl.topics.TopicTable;
 import java.time.Duration;
 import java.time.InstantSource;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
@@ -36,20 +29,19 @@ import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Makes the parts of delivery and joins them. Safe for use from any thread. */
+/** The entry point to topic delivery, which wires its parts. Safe for use from any thread. */
 public final class Delivery implements TopicListener {
   private static final Logger LOG = LoggerFactory.getLogger(Delivery.class);
-  private static final Duration FLUSH = Duration.ofMillis(500);
 
   private final DeliverySettings settings;
   private final TopicTable table;
   private final ExecutorService threads;
   private final TopicCounters counters = new TopicCounters();
   private final AckTable acks;
-  private final Cursors cursors;
+  private final CursorReplicator cursors;
   private final AckExchange exchange;
   private final PublishWindow window;
-  private final DeliveryStats figures;
+  private final DeliveryStats stats;
   private final NodeSubscriptions subscriptions;
   private final Dispatchers dispatchers;
   private final DurableReaders readers;
@@ -96,21 +88,22 @@ public final class Delivery implements TopicListener {
     this.live = live;
     this.subscriptions = new NodeSubscriptions(settings.nodeId(), table, subscriptions);
     this.acks = new AckTable(table, live);
-    this.cursors = new Cursors(table, acks, limits, settings.effectiveExpiry(), link, clock);
+    this.cursors =
+        new CursorReplicator(table, acks, limits, settings.effectiveExpiry(), link, clock);
     this.exchange = new AckExchange(acks, link, cursors, scheduler);
     this.window =
         new PublishWindow(
             settings.window(),
-            settings.mostWaiting(),
+            settings.maxWaiting(),
             table,
             enabled,
             exchange::floor,
-            exchange::kick,
+            exchange::scheduleSoon,
             scheduler,
             threads);
     this.exchange.publishers(window);
-    this.figures = new DeliveryStats(table, counters, acks, window, () -> problems().size());
-    this.exchange.heard(figures::heard);
+    this.stats = new DeliveryStats(table, counters, acks, window, () -> problems().size());
+    this.exchange.listener(stats::onAck);
     this.streams = new StreamedSubscriptions(settings.nodeId(), members, scheduler, threads);
     this.dispatchers =
         new Dispatchers(
@@ -147,11 +140,11 @@ public final class Delivery implements TopicListener {
   }
 
   /** What scrapes read. */
-  public TopicStats figures() {
-    return figures;
+  public TopicStats stats() {
+    return stats;
   }
 
-  /** Which subscriptions of this node do not get on, and why. */
+  /** Which subscriptions of this node are stalled, and why. */
   public List<String> problems() {
     return Stream.concat(subscriptions.problems(), dispatchers.problems().stream()).toList();
   }
@@ -198,51 +191,48 @@ public final class Delivery implements TopicListener {
 
   /** By a durable subscriber: counts at once for a reader of it that is opened next. */
   private void acknowledged(AckCell cell) {
-    acks.tell(cell.move());
+    acks.record(cell.move());
     exchange.changed(cell);
   }
 
-  /** The leader's answer to what another node tells. */
-  public CompletableFuture<byte[]> told(byte[] message) {
-    return exchange.told(message);
+  /** On the leader: takes another node's {@link AckMessage} and returns the floors. */
+  public CompletableFuture<byte[]> onAckMessage(byte[] message) {
+    return exchange.onMessage(message);
   }
 
-  /** Now and then: replicates positions when their interval has passed, or tells who does. */
-  public void look(boolean leads) {
+  /** Called periodically: the leader replicates positions when due, other nodes report theirs. */
+  public void tick(boolean leads) {
     long now = System.nanoTime();
     if (now - replicatedNanos >= settings.cursorInterval().toNanos()) {
       replicatedNanos = now;
       acks.prune();
-      figures.prune();
+      stats.prune();
       if (leads) {
         cursors.replicate();
       } else {
-        dispatchers.tellUnreplicated();
-        readers.tellUnreplicated();
+        dispatchers.reportUnreplicated();
+        readers.reportUnreplicated();
       }
-      readers.tellPresent();
+      readers.reportPresence();
     }
   }
 
   /** The node has halted: what it has may differ from the others. */
   public void halt() {
-    dispatchers.close();
-    readers.close();
-    feeds.close();
-    window.close();
+    closeReadersAndWindow();
     streams.end();
   }
 
   /** Another node leads, or in another term. */
-  public void leaderChanged() {
+  public void onLeaderChanged() {
     acks.clear();
-    dispatchers.tellAgain();
-    readers.tellAgain();
+    dispatchers.reportAgain();
+    readers.reportAgain();
     exchange.leaderChanged();
   }
 
   /** Who is in the view has changed, or something else that floors follow from. */
-  public void floorsChanged() {
+  public void onFloorsChanged() {
     streams.viewChanged(live);
     try {
       threads.execute(window::refresh);
@@ -252,7 +242,7 @@ public final class Delivery implements TopicListener {
   }
 
   @Override
-  public void entry(long index) {
+  public void onEntry(long index) {
     if (index != lastEntry) {
       lastEntry = index;
       handlersWait.run();
@@ -260,76 +250,48 @@ public final class Delivery implements TopicListener {
   }
 
   @Override
-  public void born(Topic topic) {
+  public void onCreated(Topic topic) {
     counters.of(topic.name());
-    dispatchers.complete(topic);
+    dispatchers.createMissing(topic);
   }
 
   @Override
-  public void appended(Topic topic) {
-    dispatchers.appended(topic);
-    readers.appended(topic);
-    feeds.appended(topic);
+  public void onAppended(Topic topic) {
+    dispatchers.onAppended(topic);
+    readers.onAppended(topic);
+    feeds.onAppended(topic);
   }
 
   @Override
-  public void subscriptionsChanged() {
+  public void onSubscriptionsChanged() {
     table.topics().forEach(topic -> counters.of(topic.name()));
-    dispatchers.complete();
-    readers.subscriptionsChanged();
-    floorsChanged();
+    dispatchers.createMissing();
+    readers.onSubscriptionsChanged();
+    onFloorsChanged();
   }
 
   /** What is known here of every topic. */
   public List<TopicStatus> status() {
-    List<TopicStatus> all = new ArrayList<>();
-    for (Topic topic : table.topics()) {
-      long last = topic.lastSeq();
-      long min = last;
-      List<TopicStatus.Subscriber> subscribers = new ArrayList<>();
-      for (Map.Entry<Subscriber, Cursor> cursor : topic.cursors().entrySet()) {
-        Subscriber subscriber = cursor.getKey();
-        long position = Math.min(acks.position(topic, subscriber, cursor.getValue()), last);
-        min = Math.min(min, position);
-        subscribers.add(
-            new TopicStatus.Subscriber(
-                subscriber.nodeId(),
-                subscriber.name(),
-                position,
-                last - position,
-                acks.holds(subscriber)));
-      }
-      all.add(
-          new TopicStatus(
-              topic.name(),
-              last,
-              topic.firstRetained(),
-              topic.retainedMessages(),
-              topic.retainedBytes(),
-              min,
-              subscribers));
-    }
-    return all;
+    return stats.status();
   }
 
-  /** Begins nothing more, and lets handlers end what they have in hand until a deadline. */
+  /** Starts no more deliveries, and lets running handlers finish until a deadline. */
   public void drain(long deadlineNanos) {
-    dispatchers.close();
-    readers.close();
-    feeds.close();
-    window.close();
+    closeReadersAndWindow();
     while (!dispatchers.isIdle() && deadlineNanos - System.nanoTime() > 0) {
       LockSupport.parkNanos(Duration.ofMillis(2).toNanos());
     }
     while (!streams.end() && deadlineNanos - System.nanoTime() > 0) {
       LockSupport.parkNanos(Duration.ofMillis(2).toNanos());
     }
-    try {
-      exchange.flush().get(FLUSH.toMillis(), TimeUnit.MILLISECONDS);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-    } catch (ExecutionException | TimeoutException e) {
-      LOG.debug("{}: the last acknowledgements were not told", settings.nodeId(), e);
-    }
+
+    exchange.awaitFlush(settings.nodeId());
+  }
+
+  private void closeReadersAndWindow() {
+    dispatchers.close();
+    readers.close();
+    feeds.close();
+    window.close();
   }
 }

@@ -11,7 +11,7 @@ import java.time.Duration;
  *
  * @param nodeId the node
  * @param window messages that the slowest live handler may be behind
- * @param mostWaiting publishers that may wait on this node
+ * @param maxWaiting publishers that may wait on this node
  * @param retry how long after a failure a handler gets a message again
  * @param maxDeliveries how often a handler gets a message
  * @param cursorInterval how often positions are replicated
@@ -21,17 +21,17 @@ import java.time.Duration;
 public record DeliverySettings(
     String nodeId,
     int window,
-    int mostWaiting,
+    int maxWaiting,
     Duration retry,
     int maxDeliveries,
     Duration cursorInterval,
     Duration subscriberExpiry,
     boolean skips) {
-  private static final int LOOKS_IN_EXPIRY = 4;
+  private static final int TICKS_PER_EXPIRY = 4;
 
   /** Longer than it takes to note that a subscriber is there, whatever is configured. */
   Duration effectiveExpiry() {
-    Duration least = cursorInterval.multipliedBy(LOOKS_IN_EXPIRY);
+    Duration least = cursorInterval.multipliedBy(TICKS_PER_EXPIRY);
     return subscriberExpiry.compareTo(least) < 0 ? least : subscriberExpiry;
   }
 }

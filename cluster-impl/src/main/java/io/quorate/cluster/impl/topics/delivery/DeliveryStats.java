@@ -4,11 +4,14 @@
  */
 package io.quorate.cluster.impl.topics.delivery;
 
+import io.quorate.cluster.TopicStatus;
 import io.quorate.cluster.impl.telemetry.TopicStats;
 import io.quorate.cluster.impl.topics.Cursor;
 import io.quorate.cluster.impl.topics.Subscriber;
 import io.quorate.cluster.impl.topics.Topic;
 import io.quorate.cluster.impl.topics.TopicTable;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
@@ -17,7 +20,7 @@ import java.util.concurrent.atomic.LongAdder;
 import java.util.function.IntSupplier;
 import java.util.function.Predicate;
 
-/** What scrapes read off topics. Safe for use from any thread. */
+/** The metrics and status of this node's topics. Safe for use from any thread. */
 final class DeliveryStats implements TopicStats {
   private final TopicTable table;
   private final TopicCounters counters;
@@ -40,8 +43,8 @@ final class DeliveryStats implements TopicStats {
   }
 
   /** Counts what a node acknowledged, if the topic is told apart. */
-  void heard(String topic, Subscriber subscriber, long messages) {
-    if (!subscriber.isDurable() && counters.isApart(topic)) {
+  void onAck(String topic, Subscriber subscriber, long messages) {
+    if (!subscriber.isDurable() && counters.isCountedSeparately(topic)) {
       acksOfNodes
           .computeIfAbsent(topic, any -> new ConcurrentHashMap<>())
           .computeIfAbsent(subscriber.nodeId(), any -> new LongAdder())
@@ -134,11 +137,43 @@ final class DeliveryStats implements TopicStats {
 
   @Override
   public double held() {
-    return window.held();
+    return window.waitingCount();
   }
 
   @Override
   public double stalled() {
     return stalled.getAsInt();
+  }
+
+  /** What is known here of every topic. */
+  List<TopicStatus> status() {
+    List<TopicStatus> all = new ArrayList<>();
+    for (Topic topic : table.topics()) {
+      long last = topic.lastSeq();
+      long min = last;
+      List<TopicStatus.Subscriber> subscribers = new ArrayList<>();
+      for (Map.Entry<Subscriber, Cursor> cursor : topic.cursors().entrySet()) {
+        Subscriber subscriber = cursor.getKey();
+        long position = Math.min(acks.position(topic, subscriber, cursor.getValue()), last);
+        min = Math.min(min, position);
+        subscribers.add(
+            new TopicStatus.Subscriber(
+                subscriber.nodeId(),
+                subscriber.name(),
+                position,
+                last - position,
+                acks.holds(subscriber)));
+      }
+      all.add(
+          new TopicStatus(
+              topic.name(),
+              last,
+              topic.firstRetained(),
+              topic.retainedMessages(),
+              topic.retainedBytes(),
+              min,
+              subscribers));
+    }
+    return all;
   }
 }

@@ -35,7 +35,7 @@ final class Dispatchers {
   private final StreamedSubscriptions streams;
   private final Executor threads;
   private final Map<String, List<Dispatcher>> byTopic = new ConcurrentHashMap<>();
-  private final Map<String, Dispatcher> places = new ConcurrentHashMap<>();
+  private final Map<String, Dispatcher> byKey = new ConcurrentHashMap<>();
   private volatile boolean started;
   private boolean closed;
 
@@ -75,16 +75,16 @@ final class Dispatchers {
   /** Begins to deliver from the log, where streams have got to or from the registered cursors. */
   synchronized void start() {
     started = true;
-    complete();
+    createMissing();
   }
 
   /** Makes the dispatchers that are missing. */
-  synchronized void complete() {
-    table.topics().forEach(this::complete);
+  synchronized void createMissing() {
+    table.topics().forEach(this::createMissing);
   }
 
   /** Makes those of one topic that are missing. */
-  synchronized void complete(Topic topic) {
+  synchronized void createMissing(Topic topic) {
     if (!started || closed) {
       return;
     }
@@ -92,18 +92,18 @@ final class Dispatchers {
       if (subscription.pattern().matches(topic.name())) {
         topic
             .cursor(subscriber(subscription))
-            .ifPresent(cursor -> complete(topic, subscription, cursor));
+            .ifPresent(cursor -> createMissing(topic, subscription, cursor));
       }
     }
   }
 
   /** What this node has handled counts, also where its subscription was registered anew. */
-  private void complete(Topic topic, BoundTopic subscription, Cursor cursor) {
-    Dispatcher known = places.get(place(topic.name(), subscription));
+  private void createMissing(Topic topic, BoundTopic subscription, Cursor cursor) {
+    Dispatcher known = byKey.get(key(topic.name(), subscription));
     if (known == null) {
       add(topic.name(), subscription, Feed.of(topic), cursor);
     } else if (known.isStreamed()) {
-      known.goOn(Feed.of(topic));
+      known.switchFeed(Feed.of(topic));
       known.cell().take();
       known.cell().registered(cursor.registered());
     } else if (known.cell().registered() != cursor.registered()) {
@@ -111,21 +111,16 @@ final class Dispatchers {
     }
   }
 
-  private static String place(String topic, BoundTopic subscription) {
+  private static String key(String topic, BoundTopic subscription) {
     return topic + '\n' + subscription.name();
   }
 
   private Dispatcher add(String topic, BoundTopic subscription, Feed feed, Cursor from) {
-    Dispatcher dispatcher =
-        new Dispatcher(
-            settings,
-            feed,
-            subscription,
-            new AckCell(topic, subscriber(subscription), from, this::acked),
-            counters.of(topic),
-            deadLetters,
-            threads);
-    places.put(place(topic, subscription), dispatcher);
+    AckCell cell = new AckCell(topic, subscriber(subscription), from, this::acked);
+    HandlerInvoker invoker =
+        new HandlerInvoker(settings, subscription, cell, counters.of(topic), deadLetters);
+    Dispatcher dispatcher = new Dispatcher(feed, cell, invoker, threads);
+    byKey.put(key(topic, subscription), dispatcher);
     byTopic.computeIfAbsent(topic, any -> new CopyOnWriteArrayList<>()).add(dispatcher);
     if (closed) {
       dispatcher.close();
@@ -143,30 +138,30 @@ final class Dispatchers {
   }
 
   /** A topic has a message more. */
-  void appended(Topic topic) {
+  void onAppended(Topic topic) {
     List<Dispatcher> dispatchers = byTopic.get(topic.name());
     if (dispatchers != null) {
       dispatchers.forEach(Dispatcher::signal);
     }
   }
 
-  /** All positions have to be told again. */
-  void tellAgain() {
-    all().forEach(dispatcher -> dispatcher.cell().tellAgain());
+  /** All positions have to be reported again. */
+  void reportAgain() {
+    all().forEach(dispatcher -> dispatcher.cell().reportAgain());
   }
 
-  /** Positions have to be told again that were not replicated: the leader may not have heard. */
-  void tellUnreplicated() {
-    all().stream().map(Dispatcher::cell).forEach(cell -> tellUnreplicated(table, cell));
+  /** Reports positions again that are not replicated: the leader may have missed them. */
+  void reportUnreplicated() {
+    all().stream().map(Dispatcher::cell).forEach(cell -> reportUnreplicated(table, cell));
   }
 
-  static void tellUnreplicated(TopicTable table, AckCell cell) {
+  static void reportUnreplicated(TopicTable table, AckCell cell) {
     table
         .topic(cell.topic())
         .flatMap(topic -> topic.cursor(cell.subscriber()))
         .filter(cursor -> cursor.registered() == cell.registered())
         .filter(cursor -> cell.position() > cursor.position())
-        .ifPresent(cursor -> cell.tellAgain());
+        .ifPresent(cursor -> cell.reportAgain());
   }
 
   /** Begins nothing more. */
@@ -175,12 +170,12 @@ final class Dispatchers {
     all().forEach(Dispatcher::close);
   }
 
-  /** Whether handlers have nothing in hand. */
+  /** Whether no handler is running. */
   boolean isIdle() {
     return all().stream().allMatch(Dispatcher::isIdle);
   }
 
-  /** Why some do not get on. */
+  /** Why some are stalled. */
   List<String> problems() {
     return all().stream().map(Dispatcher::problem).flatMap(Optional::stream).toList();
   }

@@ -31,18 +31,18 @@ final class DurableReader implements TopicReader {
   private final AckTable acks;
   private final Consumer<AckCell> acked;
   private final Consumer<DurableReader> gone;
-  private final WaitingFetch fetch;
-  private final TreeMap<String, Place> places = new TreeMap<>();
+  private final LongPoll fetch;
+  private final TreeMap<String, Progress> byTopic = new TreeMap<>();
   private String lastTopic = "";
 
   /** Where it is in one topic. */
-  private static final class Place {
+  private static final class Progress {
     final AckCell cell;
-    long given;
+    long delivered;
 
-    Place(AckCell cell) {
+    Progress(AckCell cell) {
       this.cell = cell;
-      this.given = cell.position();
+      this.delivered = cell.position();
     }
   }
 
@@ -61,7 +61,7 @@ final class DurableReader implements TopicReader {
     this.acks = acks;
     this.acked = acked;
     this.gone = gone;
-    this.fetch = new WaitingFetch("" + subscriber, this::collect, threads);
+    this.fetch = new LongPoll("" + subscriber, this::collect, threads);
   }
 
   @Override
@@ -79,7 +79,7 @@ final class DurableReader implements TopicReader {
     return fetch.fetch(maxMessages, maxBytes);
   }
 
-  void appended(Topic topic) {
+  void onAppended(Topic topic) {
     if (fetch.isWaiting() && topic.cursor(subscriber).isPresent()) {
       wake();
     }
@@ -109,7 +109,7 @@ final class DurableReader implements TopicReader {
       }
       Optional<Cursor> cursor = topic.cursor(subscriber);
       if (cursor.isPresent()) {
-        room -= collect(topic, place(topic, cursor.get()), maxMessages, room, found);
+        room -= collect(topic, progress(topic, cursor.get()), maxMessages, room, found);
       }
     }
     return found;
@@ -127,21 +127,23 @@ final class DurableReader implements TopicReader {
     return table.registration(subscriber) == registration;
   }
 
-  private long collect(Topic topic, Place place, int max, long room, List<TopicDelivery> found) {
-    List<StoredMessage> messages = topic.read(place.given + 1, max - found.size(), room);
+  private long collect(
+      Topic topic, Progress progress, int max, long room, List<TopicDelivery> found) {
+    List<StoredMessage> messages = topic.read(progress.delivered + 1, max - found.size(), room);
     long available = messages.isEmpty() ? topic.firstRetained() : messages.get(0).seq();
-    if (available > place.given + 1) {
-      TopicGap gap = new TopicGap(topic.name(), subscriber.name(), place.given + 1, available - 1);
+    if (available > progress.delivered + 1) {
+      TopicGap gap =
+          new TopicGap(topic.name(), subscriber.name(), progress.delivered + 1, available - 1);
       counters.of(topic.name()).missed.add(gap.count());
       found.add(new TopicDelivery.Gap(gap));
-      place.given = gap.last();
+      progress.delivered = gap.last();
       lastTopic = topic.name();
       return 1;
     }
     long size = 0;
     for (StoredMessage message : messages) {
       found.add(new TopicDelivery.Message(message.delivery(1)));
-      place.given = message.seq();
+      progress.delivered = message.seq();
       size += message.size();
       lastTopic = topic.name();
     }
@@ -150,8 +152,8 @@ final class DurableReader implements TopicReader {
   }
 
   /** What an earlier reader acknowledged here counts, although it may not be replicated yet. */
-  private Place place(Topic topic, Cursor cursor) {
-    Place known = places.get(topic.name());
+  private Progress progress(Topic topic, Cursor cursor) {
+    Progress known = byTopic.get(topic.name());
     if (known != null && known.cell.registered() != cursor.registered()) {
       throw NotCommittedException.of(
           Code.CLOSED,
@@ -161,20 +163,20 @@ final class DurableReader implements TopicReader {
       return known;
     }
     Cursor from = new Cursor(acks.position(topic, subscriber, cursor), cursor.registered());
-    Place place = new Place(new AckCell(topic.name(), subscriber, from, acked));
-    places.put(topic.name(), place);
-    return place;
+    Progress progress = new Progress(new AckCell(topic.name(), subscriber, from, acked));
+    byTopic.put(topic.name(), progress);
+    return progress;
   }
 
   @Override
   public synchronized void ack(String topic, long position) {
     TopicSubscription unused = subscription();
-    Place place = places.get(topic);
-    if (place == null) {
+    Progress progress = byTopic.get(topic);
+    if (progress == null) {
       throw NotCommittedException.of(
           Code.BAD_TOPIC, "\"" + topic + "\" is no topic that " + subscriber + " was given");
     }
-    if (position < 0 || position > place.given) {
+    if (position < 0 || position > progress.delivered) {
       throw NotCommittedException.of(
           Code.BAD_POSITION,
           "position "
@@ -184,21 +186,21 @@ final class DurableReader implements TopicReader {
               + "\" cannot be acknowledged: "
               + subscriber
               + " was given up to "
-              + place.given);
+              + progress.delivered);
     }
-    long before = place.cell.position();
+    long before = progress.cell.position();
     if (position > before) {
       counters.of(topic).acks.add(position - before);
-      place.cell.acknowledge(position);
+      progress.cell.acknowledge(position);
     }
   }
 
-  synchronized void tellAgain() {
-    places.values().forEach(place -> place.cell.tellAgain());
+  synchronized void reportAgain() {
+    byTopic.values().forEach(progress -> progress.cell.reportAgain());
   }
 
-  synchronized void tellUnreplicated() {
-    places.values().forEach(place -> Dispatchers.tellUnreplicated(table, place.cell));
+  synchronized void reportUnreplicated() {
+    byTopic.values().forEach(progress -> Dispatchers.reportUnreplicated(table, progress.cell));
   }
 
   @Override

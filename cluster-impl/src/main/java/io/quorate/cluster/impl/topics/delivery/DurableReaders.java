@@ -33,7 +33,7 @@ final class DurableReaders {
   private final InstantSource clock;
   private final Executor threads;
   private final Map<String, DurableReader> open = new ConcurrentHashMap<>();
-  private volatile CompletableFuture<?> telling = CompletableFuture.completedFuture(null);
+  private volatile CompletableFuture<?> presenceReport = CompletableFuture.completedFuture(null);
   private volatile boolean closed;
 
   DurableReaders(
@@ -80,27 +80,27 @@ final class DurableReaders {
         "no durable subscriber has the id \"" + id + "\"; subscribe first");
   }
 
-  void appended(Topic topic) {
+  void onAppended(Topic topic) {
     if (!open.isEmpty()) {
-      open.values().forEach(reader -> reader.appended(topic));
+      open.values().forEach(reader -> reader.onAppended(topic));
     }
   }
 
-  void subscriptionsChanged() {
+  void onSubscriptionsChanged() {
     open.values().forEach(DurableReader::wake);
   }
 
-  void tellAgain() {
-    open.values().forEach(DurableReader::tellAgain);
+  void reportAgain() {
+    open.values().forEach(DurableReader::reportAgain);
   }
 
-  void tellUnreplicated() {
-    open.values().forEach(DurableReader::tellUnreplicated);
+  void reportUnreplicated() {
+    open.values().forEach(DurableReader::reportUnreplicated);
   }
 
   /** Has those noted that read here and have not acknowledged for a good part of their expiry. */
-  void tellPresent() {
-    if (open.isEmpty() || !telling.isDone()) {
+  void reportPresence() {
+    if (open.isEmpty() || !presenceReport.isDone()) {
       return;
     }
     long since = clock.millis() - expiry.toMillis() / PARTS_OF_EXPIRY;
@@ -111,7 +111,7 @@ final class DurableReaders {
             .filter(id -> table.isUnseenSince(Subscriber.durable(id), since))
             .toList();
     if (!ids.isEmpty()) {
-      telling = commands.apply(new TopicCommand.SeeSubscribers(ids));
+      presenceReport = commands.apply(new TopicCommand.SeeSubscribers(ids));
     }
   }
 

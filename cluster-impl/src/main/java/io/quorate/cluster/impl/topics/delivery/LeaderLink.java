@@ -23,7 +23,7 @@ public interface LeaderLink {
   Leader leader();
 
   /** Tells the leader, which is elsewhere; completes with its answer. */
-  CompletableFuture<byte[]> tell(byte[] message);
+  CompletableFuture<byte[]> sendAcks(byte[] message);
 
   /** Puts a command into the log; this node leads. */
   CompletableFuture<?> propose(TopicCommand command);

@@ -9,8 +9,8 @@ import io.quorate.cluster.impl.topics.StartPoint;
 import java.util.Map;
 
 /**
- * Members that hold the log, as a node sees them that does not: it reads there as a durable
- * subscriber. Safe for use from any thread.
+ * Lets a node without the log read topics, as a durable subscriber, from a member that has it. Safe
+ * for use from any thread.
  */
 public interface MemberStreams {
   /** There are none. */

@@ -6,7 +6,7 @@ package io.quorate.cluster.impl.topics.delivery;
 
 import java.util.List;
 
-/** Those on this node who need floors. */
+/** This node's publishers, for which {@link AckExchange} fetches floors. */
 interface Publishers {
   /** Topics whose floors are needed. */
   List<String> wanted();

@@ -26,19 +26,19 @@ import org.slf4j.LoggerFactory;
 final class StreamedSubscription {
   private static final Logger LOG = LoggerFactory.getLogger(StreamedSubscription.class);
   private static final Duration FIRST_PAUSE = Duration.ofMillis(200);
-  private static final int MOST_PAUSES = 10;
+  private static final int MAX_PAUSES = 10;
 
   /** Makes the dispatcher of a topic that is new here. */
   interface Receivers {
     Dispatcher receiver(BoundTopic subscription, String topic, StreamedTopic feed, long position);
   }
 
-  private static final class Place {
+  private static final class Progress {
     private final StreamedTopic feed;
     private final Dispatcher dispatcher;
-    private volatile long given = -1;
+    private volatile long delivered = -1;
 
-    Place(StreamedTopic feed, Dispatcher dispatcher) {
+    Progress(StreamedTopic feed, Dispatcher dispatcher) {
       this.feed = feed;
       this.dispatcher = dispatcher;
     }
@@ -49,7 +49,7 @@ final class StreamedSubscription {
   private final BoundTopic subscription;
   private final MemberStreams members;
   private final Receivers receivers;
-  private final Map<String, Place> places = new ConcurrentHashMap<>();
+  private final Map<String, Progress> byTopic = new ConcurrentHashMap<>();
   private final CountDownLatch closed = new CountDownLatch(1);
   private final CountDownLatch ended = new CountDownLatch(1);
   private volatile @Nullable MemberStream stream;
@@ -86,7 +86,7 @@ final class StreamedSubscription {
   private void readOne() throws InterruptedException {
     try (MemberStream opened =
         members.open(attempt++, id, subscription.pattern(), StartPoint.of(subscription.start()))) {
-      places.values().forEach(place -> place.given = -1);
+      byTopic.values().forEach(progress -> progress.delivered = -1);
       stream = opened;
       while (closed.getCount() > 0) {
         take(opened.next());
@@ -95,7 +95,7 @@ final class StreamedSubscription {
     } catch (StreamLostException e) {
       if (closed.getCount() > 0) {
         LOG.debug("{}: {} reads elsewhere: {}", nodeId, id, e.getMessage());
-        failures = Math.min(failures + 1, MOST_PAUSES);
+        failures = Math.min(failures + 1, MAX_PAUSES);
         closed.await(FIRST_PAUSE.toMillis() * failures, TimeUnit.MILLISECONDS);
       }
     } finally {
@@ -104,15 +104,15 @@ final class StreamedSubscription {
   }
 
   private void take(TopicDelivery delivery) throws InterruptedException {
-    Place place =
-        places.computeIfAbsent(delivery.topic(), topic -> place(topic, position(delivery)));
-    place.given = delivery.position();
-    if (delivery.position() <= place.dispatcher.cell().position()) {
+    Progress progress =
+        byTopic.computeIfAbsent(delivery.topic(), topic -> progress(topic, position(delivery)));
+    progress.delivered = delivery.position();
+    if (delivery.position() <= progress.dispatcher.cell().position()) {
       // Its acknowledgement was lost with the stream before.
-      place.dispatcher.cell().tellAgain();
+      progress.dispatcher.cell().reportAgain();
     }
-    place.feed.offer(delivery);
-    place.dispatcher.signal();
+    progress.feed.offer(delivery);
+    progress.dispatcher.signal();
   }
 
   /** Where the subscriber was before the first delivery of a topic. */
@@ -123,9 +123,9 @@ final class StreamedSubscription {
     };
   }
 
-  private Place place(String topic, long position) {
+  private Progress progress(String topic, long position) {
     StreamedTopic feed = new StreamedTopic(position);
-    return new Place(feed, receivers.receiver(subscription, topic, feed, position));
+    return new Progress(feed, receivers.receiver(subscription, topic, feed, position));
   }
 
   /** Tells the member what was acknowledged; blocks until it has answered. */
@@ -135,9 +135,9 @@ final class StreamedSubscription {
     cells.forEach(
         (topic, cell) -> {
           long position = cell.take().position();
-          Place place = places.get(topic);
-          if (place != null && place.given >= 0) {
-            positions.put(topic, Math.min(position, place.given));
+          Progress progress = byTopic.get(topic);
+          if (progress != null && progress.delivered >= 0) {
+            positions.put(topic, Math.min(position, progress.delivered));
           }
         });
     if (open == null || positions.isEmpty()) {
@@ -167,7 +167,7 @@ final class StreamedSubscription {
   /** Reads nothing more; what came before is still handled. */
   void close() {
     closed.countDown();
-    places.values().forEach(place -> place.feed.close());
+    byTopic.values().forEach(progress -> progress.feed.close());
     MemberStream open = stream;
     if (open != null) {
       open.close();

@@ -38,7 +38,7 @@ final class StreamedSubscriptions {
   private final ExecutorService threads;
   private final List<StreamedSubscription> streams = new ArrayList<>();
   private final ConcurrentLinkedQueue<AckCell> changed = new ConcurrentLinkedQueue<>();
-  private final AtomicBoolean planned = new AtomicBoolean();
+  private final AtomicBoolean scheduled = new AtomicBoolean();
   private boolean ending;
 
   StreamedSubscriptions(
@@ -81,18 +81,18 @@ final class StreamedSubscriptions {
   /** A cell has a position to tell. */
   void changed(AckCell cell) {
     changed.add(cell);
-    if (planned.compareAndSet(false, true)) {
+    if (scheduled.compareAndSet(false, true)) {
       try {
         scheduler.schedule(
-            () -> threads.execute(this::tell), PAUSE.toMillis(), TimeUnit.MILLISECONDS);
+            () -> threads.execute(this::sendAcks), PAUSE.toMillis(), TimeUnit.MILLISECONDS);
       } catch (RejectedExecutionException e) {
         LOG.debug("Closing", e);
       }
     }
   }
 
-  private void tell() {
-    planned.set(false);
+  private void sendAcks() {
+    scheduled.set(false);
     Map<String, Map<String, AckCell>> bySubscription = new HashMap<>();
     for (AckCell cell = changed.poll(); cell != null; cell = changed.poll()) {
       bySubscription
@@ -135,7 +135,7 @@ final class StreamedSubscriptions {
     synchronized (this) {
       ending = true;
     }
-    tell();
+    sendAcks();
     copy().forEach(StreamedSubscription::close);
   }
 }

@@ -14,12 +14,12 @@ import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**
- * What has come of one topic over a stream and is not handled yet: bounded, so that a slow handler
- * holds its stream and not the memory. Safe for use from any thread.
+ * Buffers the unhandled messages of one topic that arrive over a stream. Bounded, so that a slow
+ * handler stalls the stream instead of filling memory. Safe for use from any thread.
  */
 final class StreamedTopic implements Feed {
-  private static final int MOST_MESSAGES = 256;
-  private static final long MOST_BYTES = 1 << 20;
+  private static final int MAX_MESSAGES = 256;
+  private static final long MAX_BYTES = 1 << 20;
 
   private final ReentrantLock lock = new ReentrantLock();
   private final Condition room = lock.newCondition();
@@ -64,7 +64,7 @@ final class StreamedTopic implements Feed {
   }
 
   private void add(StoredMessage message) throws InterruptedException {
-    while (!closed && (messages.size() >= MOST_MESSAGES || bytes >= MOST_BYTES)) {
+    while (!closed && (messages.size() >= MAX_MESSAGES || bytes >= MAX_BYTES)) {
       room.await();
     }
     messages.add(message);

@@ -26,8 +26,8 @@ final class TailFeed implements TopicFeed {
   private final TopicTable table;
   private final TopicCounters counters;
   private final Consumer<TailFeed> gone;
-  private final WaitingFetch fetch;
-  private long given;
+  private final LongPoll fetch;
+  private long delivered;
 
   /**
    * A feed from after a position.
@@ -42,11 +42,11 @@ final class TailFeed implements TopicFeed {
       Executor threads,
       Consumer<TailFeed> gone) {
     this.topic = topic;
-    this.given = position;
+    this.delivered = position;
     this.table = table;
     this.counters = counters;
     this.gone = gone;
-    this.fetch = new WaitingFetch("topic " + topic, this::collect, threads);
+    this.fetch = new LongPoll("topic " + topic, this::collect, threads);
   }
 
   @Override
@@ -54,7 +54,7 @@ final class TailFeed implements TopicFeed {
     return fetch.fetch(maxMessages, maxBytes);
   }
 
-  void appended(Topic to) {
+  void onAppended(Topic to) {
     if (to.name().equals(topic) && fetch.isWaiting()) {
       fetch.wake();
     }
@@ -66,18 +66,18 @@ final class TailFeed implements TopicFeed {
     if (known == null) {
       return List.of();
     }
-    List<StoredMessage> messages = known.read(given + 1, maxMessages, maxBytes);
+    List<StoredMessage> messages = known.read(delivered + 1, maxMessages, maxBytes);
     long available = messages.isEmpty() ? known.firstRetained() : messages.get(0).seq();
-    if (available > given + 1) {
-      TopicGap gap = new TopicGap(topic, ANONYMOUS, given + 1, available - 1);
+    if (available > delivered + 1) {
+      TopicGap gap = new TopicGap(topic, ANONYMOUS, delivered + 1, available - 1);
       counters.of(topic).missed.add(gap.count());
-      given = gap.last();
+      delivered = gap.last();
       return List.of(new TopicDelivery.Gap(gap));
     }
     List<TopicDelivery> found = new ArrayList<>();
     for (StoredMessage message : messages) {
       found.add(new TopicDelivery.Message(message.delivery(1)));
-      given = message.seq();
+      delivered = message.seq();
     }
     counters.of(topic).broadcast.add(found.size());
     return found;

@@ -47,9 +47,9 @@ final class TailFeeds {
     return feed;
   }
 
-  void appended(Topic topic) {
+  void onAppended(Topic topic) {
     if (!open.isEmpty()) {
-      open.forEach(feed -> feed.appended(topic));
+      open.forEach(feed -> feed.onAppended(topic));
     }
   }
 

@@ -11,12 +11,12 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
 
 /**
- * What has happened with topics on this node since it started. The first {@value #MOST_TOPICS}
+ * What has happened with topics on this node since it started. The first {@value #MAX_TOPICS}
  * topics are told apart, all others are counted as {@code _other}. Safe for use from any thread.
  */
 public final class TopicCounters {
   /** Topics that are told apart. */
-  public static final int MOST_TOPICS = 100;
+  public static final int MAX_TOPICS = 100;
 
   /** How all other topics are called together; no topic can have this name. */
   public static final String OTHER = "_other.";
@@ -55,21 +55,21 @@ public final class TopicCounters {
       return known;
     }
     synchronized (this) {
-      return byTopic.size() < MOST_TOPICS
+      return byTopic.size() < MAX_TOPICS
           ? byTopic.computeIfAbsent(topic, any -> new Counts())
           : other;
     }
   }
 
   /** Whether a topic is told apart. */
-  boolean isApart(String topic) {
+  boolean isCountedSeparately(String topic) {
     return byTopic.containsKey(topic);
   }
 
   /** The topics that are told apart, and {@link #OTHER} once there may be others. */
   Set<String> names() {
     Set<String> names = new TreeSet<>(byTopic.keySet());
-    if (names.size() == MOST_TOPICS) {
+    if (names.size() == MAX_TOPICS) {
       names.add(OTHER);
     }
     return names;

@@ -5,8 +5,8 @@
 package io.quorate.cluster.impl.topics.delivery;
 
 /**
- * What a durable subscriber reads at one node, from where it has acknowledged. There is no
- * redelivery within a reader: who wants what was not acknowledged again opens another.
+ * Reads for a durable subscriber at one node, from its acknowledged position. A reader never
+ * redelivers: open a new one to get unacknowledged messages again.
  */
 public interface TopicReader extends TopicFeed {
   /** The id of the subscriber. */

@@ -17,27 +17,26 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
 /**
- * What the clocks of the voters say, as they tell it now and then. One clock may be wrong; the time
- * is what most voters agree on. Between two looks it goes on with the machine's steady clock, so
- * that no clock that is set makes it jump before the others have been asked. Safe for use from any
- * thread.
+ * Derives the time that a majority of the voters agree on from their clock samples. Between
+ * refreshes it advances with the monotonic clock, so setting one wall clock cannot make it jump.
+ * Safe for use from any thread.
  */
 public final class VoterClocks {
   /** Clocks that differ by more do not agree. */
   static final Duration TOLERANCE = Duration.ofSeconds(10);
 
   /** The end of the year 9999. */
-  private static final long LAST = 253_402_300_799_999L;
+  private static final long MAX_MILLIS = 253_402_300_799_999L;
 
-  /** The last few: what comes late makes a clock look slow. */
-  private static final int TOLD = 3;
+  /** Samples kept per node: a delayed message makes a clock seem slow. */
+  private static final int SAMPLES = 3;
 
   private final String self;
   private final Clock own;
   private final LongSupplier nanos;
 
   /** By node, how far its clock is ahead of this machine's steady one, in ms. */
-  private final Map<String, List<Long>> told = new ConcurrentHashMap<>();
+  private final Map<String, List<Long>> offsets = new ConcurrentHashMap<>();
 
   private volatile OptionalLong agreed = OptionalLong.empty();
   private volatile String problem = "";
@@ -53,42 +52,42 @@ public final class VoterClocks {
     this.nanos = nanos;
   }
 
-  /** What this node tells the others. */
+  /** This node's wall clock, in milliseconds. */
   public long own() {
     return own.millis();
   }
 
   /** A node says what its clock shows. */
-  public void told(String nodeId, long millis) {
-    if (millis <= 0 || millis > LAST) {
+  public void onSample(String nodeId, long millis) {
+    if (millis <= 0 || millis > MAX_MILLIS) {
       return;
     }
-    long ahead = millis - steady();
-    told.compute(
+    long ahead = millis - monotonicMillis();
+    offsets.compute(
         nodeId,
         (id, before) -> {
           List<Long> now = new ArrayList<>(before == null ? List.of() : before);
           now.add(ahead);
-          return List.copyOf(now.subList(Math.max(0, now.size() - TOLD), now.size()));
+          return List.copyOf(now.subList(Math.max(0, now.size() - SAMPLES), now.size()));
         });
   }
 
-  private long steady() {
+  private long monotonicMillis() {
     return TimeUnit.NANOSECONDS.toMillis(nanos.getAsLong());
   }
 
   /** To be done now and then: compares the clocks of these voters. */
-  public void look(Collection<String> voters) {
+  public void refresh(Collection<String> voters) {
     if (!voters.isEmpty()) {
-      told.keySet().retainAll(voters);
+      offsets.keySet().retainAll(voters);
     }
-    long mine = own.millis() - steady();
+    long mine = own.millis() - monotonicMillis();
     List<Long> clocks = new ArrayList<>();
     for (String voter : voters) {
       if (voter.equals(self)) {
         clocks.add(mine);
-      } else if (told.containsKey(voter)) {
-        clocks.add(told.get(voter).stream().max(Long::compare).orElseThrow());
+      } else if (offsets.containsKey(voter)) {
+        clocks.add(offsets.get(voter).stream().max(Long::compare).orElseThrow());
       }
     }
     int majority = voters.size() / 2 + 1;
@@ -123,7 +122,7 @@ public final class VoterClocks {
   /** The time that most voters agree on, if they do. */
   OptionalLong agreed() {
     OptionalLong ahead = agreed;
-    return ahead.isPresent() ? OptionalLong.of(ahead.getAsLong() + steady()) : ahead;
+    return ahead.isPresent() ? OptionalLong.of(ahead.getAsLong() + monotonicMillis()) : ahead;
   }
 
   /** What is wrong with the clocks, if anything is known to be. */

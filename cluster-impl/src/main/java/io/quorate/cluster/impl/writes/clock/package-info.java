@@ -2,7 +2,10 @@
  * Copyright 2026 The Quorate Authors
  * SPDX-License-Identifier: Apache-2.0
  */
-/** What time it is, to the log and to most voters. */
+/**
+ * The timestamps of log entries: never decreasing, and taken from the majority of the voters'
+ * clocks so that one wrong clock does no harm.
+ */
 @NullMarked
 package io.quorate.cluster.impl.writes.clock;
 

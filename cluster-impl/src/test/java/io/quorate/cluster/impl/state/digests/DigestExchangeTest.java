@@ -36,7 +36,7 @@ class DigestExchangeTest {
 
   private final Map<String, CompletableFuture<byte[]>> answers = new HashMap<>();
   private final List<String> called = new ArrayList<>();
-  private final List<Byte> told = new ArrayList<>();
+  private final List<Byte> broadcasts = new ArrayList<>();
   private final HaltSwitch halt = new HaltSwitch("n1", why -> {});
   private long applied = 7;
   private RaftView view = ledBy("n2");
@@ -58,7 +58,7 @@ class DigestExchangeTest {
           index -> index <= applied ? OptionalLong.of(OWN) : OptionalLong.empty(),
           () -> view,
           halt::isHalted,
-          (kind, payload) -> told.add(kind),
+          (kind, payload) -> broadcasts.add(kind),
           new DigestConfirmation(
               "n1",
               this::call,
@@ -80,11 +80,11 @@ class DigestExchangeTest {
   }
 
   private void ask(long index) {
-    exchange.asked(at(index).encode());
+    exchange.onRequest(at(index).encode());
   }
 
-  private void tell(String from, long index, long digest) {
-    exchange.told(from, new DigestAnswer(at(index), digest).encode());
+  private void announce(String from, long index, long digest) {
+    exchange.onDigest(from, new DigestAnswer(at(index), digest).encode());
   }
 
   private void answer(String peer, long index, long digest) {
@@ -97,8 +97,8 @@ class DigestExchangeTest {
     answer("n2", 7, OWN);
     answer("n3", 7, OWN);
     ask(7);
-    tell("n2", 7, OTHER);
-    tell("n3", 7, OTHER);
+    announce("n2", 7, OTHER);
+    announce("n3", 7, OTHER);
     assertEquals(List.of("n2", "n3"), called);
     assertFalse(halt.isHalted());
     exchange.confirm();
@@ -108,12 +108,12 @@ class DigestExchangeTest {
   @Test
   void othersThatAreNotReached_haltNobody_andAreCalledAgain_butNotForEver() {
     ask(7);
-    tell("n2", 7, OTHER);
-    tell("n3", 7, OTHER);
+    announce("n2", 7, OTHER);
+    announce("n3", 7, OTHER);
     assertEquals(List.of("n2", "n3"), called);
     for (int i = 0; i < 100; i++) {
       exchange.confirm();
-      tell("n2", 7, OTHER + i);
+      announce("n2", 7, OTHER + i);
     }
     assertFalse(halt.isHalted());
     assertTrue(called.size() > 2 && called.size() < 100, called::toString);
@@ -123,7 +123,7 @@ class DigestExchangeTest {
   void majorityThatAnswersOtherwise_haltsThisNode() {
     answer("n2", 7, OTHER);
     ask(7);
-    tell("n2", 7, OTHER);
+    announce("n2", 7, OTHER);
     assertFalse(halt.isHalted(), "n3 is not known");
     answer("n3", 7, OTHER);
     exchange.confirm();
@@ -132,22 +132,22 @@ class DigestExchangeTest {
 
   /** Two with different states would be a majority. */
   @Test
-  void nodeThatAnswersNoMore_countsByWhatItTold_inTheEnd() {
+  void nodeThatAnswersNoMore_countsByWhatItAnnounced_inTheEnd() {
     answer("n2", 7, OTHER);
     ask(7);
-    tell("n2", 7, OTHER);
-    tell("n3", 7, OTHER + 1);
+    announce("n2", 7, OTHER);
+    announce("n3", 7, OTHER + 1);
     exchange.confirm();
     assertFalse(halt.isHalted(), "n3 may answer");
     for (int i = 0; i < 100; i++) {
       exchange.confirm();
     }
     assertTrue(halt.isHalted());
-    told.clear();
+    broadcasts.clear();
     for (int i = 0; i < 100; i++) {
       exchange.confirm();
     }
-    assertTrue(told.size() <= 10, "it tells others for a while, as they cannot call it");
+    assertTrue(broadcasts.size() <= 10, "it tells others for a while, as they cannot call it");
   }
 
   /** Others that halted and were started again may have come to this node's result. */
@@ -157,7 +157,7 @@ class DigestExchangeTest {
     answer("n2", 7, OTHER);
     answer("n3", 7, OTHER + 1);
     ask(7);
-    tell("n2", 7, OTHER);
+    announce("n2", 7, OTHER);
     assertFalse(halt.isHalted());
     view = ledBy("n3");
     for (int i = 0; i < 100; i++) {
@@ -170,7 +170,7 @@ class DigestExchangeTest {
   void nodeThatIsAway_mayKnowBetter() {
     answer("n2", 7, OTHER);
     ask(7);
-    tell("n2", 7, OTHER);
+    announce("n2", 7, OTHER);
     for (int i = 0; i < 100; i++) {
       exchange.confirm();
     }
@@ -182,7 +182,7 @@ class DigestExchangeTest {
     answer("n2", 7, OWN);
     answer("n3", 7, OTHER);
     ask(7);
-    tell("n3", 7, OTHER);
+    announce("n3", 7, OTHER);
     assertFalse(halt.isHalted());
   }
 
@@ -191,48 +191,48 @@ class DigestExchangeTest {
     answer("n2", 6, OTHER);
     answer("n3", 6, OTHER);
     ask(7);
-    tell("n2", 7, OTHER);
+    announce("n2", 7, OTHER);
     assertFalse(halt.isHalted());
   }
 
   /** While nodes are upgraded one by one. */
   @Test
-  void olderNodes_thatDoNotKnowTheCall_countAsTold() {
+  void olderNodes_thatDoNotKnowTheCall_countAsAnnounced() {
     RemoteRefusal refusal = new RemoteRefusal(Code.NOT_LEADER, "unknown call 13");
     answers.put("n2", CompletableFuture.failedFuture(refusal));
     answers.put("n3", CompletableFuture.failedFuture(refusal));
     ask(7);
-    tell("n2", 7, OTHER);
+    announce("n2", 7, OTHER);
     assertFalse(halt.isHalted());
-    tell("n3", 7, OTHER);
+    announce("n3", 7, OTHER);
     exchange.confirm();
     assertTrue(halt.isHalted());
   }
 
   @Test
   void whatNobodyAskedFor_andWhoIsNotConfigured_isNothing() {
-    tell("n2", 7, OTHER);
-    tell("n3", 7, OTHER);
+    announce("n2", 7, OTHER);
+    announce("n3", 7, OTHER);
     ask(6);
-    tell("n9", 6, OTHER);
+    announce("n9", 6, OTHER);
     assertEquals(List.of(), called);
   }
 
   @Test
   void indexesThatNeverCome_doNotHideADifference() {
     for (long i = 0; i < 1_000; i++) {
-      tell("n2", Long.MAX_VALUE - i, OTHER);
+      announce("n2", Long.MAX_VALUE - i, OTHER);
       ask(Long.MAX_VALUE - i);
-      tell("n3", Long.MAX_VALUE - i, OTHER);
+      announce("n3", Long.MAX_VALUE - i, OTHER);
     }
     answer("n2", 8, OTHER);
     answer("n3", 8, OTHER);
     ask(8);
-    tell("n2", 8, OTHER);
-    assertEquals(List.of(), told, "8 is not applied yet");
+    announce("n2", 8, OTHER);
+    assertEquals(List.of(), broadcasts, "8 is not applied yet");
     applied = 8;
-    exchange.look();
-    assertEquals(List.of(MessageKinds.DIGEST_TELL), told);
+    exchange.tick();
+    assertEquals(List.of(MessageKinds.DIGEST_TELL), broadcasts);
     assertTrue(halt.isHalted());
   }
 

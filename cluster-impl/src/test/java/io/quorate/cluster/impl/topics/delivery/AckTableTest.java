@@ -33,7 +33,7 @@ class AckTableTest {
   @BeforeEach
   void publishThree() {
     table.watchSubscribers(1_000);
-    table.noteRegistrations();
+    table.numberRegistrations();
     for (int i = 0; i < 3; i++) {
       apply(
           new TopicCommand.Publish(
@@ -57,34 +57,34 @@ class AckTableTest {
   }
 
   @Test
-  void told_countsBeforeItIsReplicated_neverBackNorBeyondTheLast() {
-    assertEquals(2, acks.tell(move(2)));
+  void reported_countsBeforeItIsReplicated_neverBackNorBeyondTheLast() {
+    assertEquals(2, acks.record(move(2)));
     assertEquals(2, acks.position(topic(), SHOP));
-    assertEquals(0, acks.tell(move(1)));
-    assertEquals(1, acks.tell(move(9)));
+    assertEquals(0, acks.record(move(1)));
+    assertEquals(1, acks.record(move(9)));
     assertEquals(3, acks.position(topic(), SHOP));
   }
 
   @Test
-  void toldOfAnEarlierCursor_countsForNoLaterOne() {
+  void reportedOfAnEarlierCursor_countsForNoLaterOne() {
     CursorMove earlier = move(2);
-    acks.tell(earlier);
+    acks.record(earlier);
     apply(new TopicCommand.Unsubscribe("shop"));
     assertEquals(0, acks.position(topic(), SHOP));
-    assertEquals(0, acks.tell(earlier));
+    assertEquals(0, acks.record(earlier));
     subscribe();
     assertEquals(0, acks.position(topic(), SHOP));
-    assertEquals(0, acks.tell(earlier), "told late, by a node that had not heard of it");
-    assertEquals(1, acks.tell(move(1)));
+    assertEquals(0, acks.record(earlier), "told late, by a node that had not heard of it");
+    assertEquals(1, acks.record(move(1)));
     assertEquals(1, acks.position(topic(), SHOP));
   }
 
   @Test
-  void toldOfACursorThatIsNotAppliedHereYet_countsFromThenOn() {
+  void reportedOfACursorThatIsNotAppliedHereYet_countsFromThenOn() {
     CursorMove now = move(1);
     long next = now.registered() + 2; // its own number, and that of its cursor
-    assertEquals(0, acks.tell(new CursorMove("a", SHOP, 2, next)));
-    acks.tell(now);
+    assertEquals(0, acks.record(new CursorMove("a", SHOP, 2, next)));
+    acks.record(now);
     assertEquals(0, acks.position(topic(), SHOP));
     acks.prune();
     apply(new TopicCommand.Unsubscribe("shop"));
@@ -94,8 +94,8 @@ class AckTableTest {
   }
 
   @Test
-  void told_isForgottenWithItsCursor() {
-    acks.tell(move(2));
+  void reported_isForgottenWithItsCursor() {
+    acks.record(move(2));
     acks.prune();
     assertEquals(2, acks.position(topic(), SHOP), "the cursor is there");
     apply(new TopicCommand.Unsubscribe("shop"));

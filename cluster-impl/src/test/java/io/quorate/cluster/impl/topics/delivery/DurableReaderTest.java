@@ -39,13 +39,13 @@ class DurableReaderTest {
 
   private final TopicTable table = new TopicTable();
   private final AckTable acks = new AckTable(table, node -> true);
-  private final List<CursorMove> told = new ArrayList<>();
+  private final List<CursorMove> reported = new ArrayList<>();
   private long index;
 
   @BeforeEach
   void publishTwo() {
     table.watchSubscribers(1_000);
-    table.noteRegistrations();
+    table.numberRegistrations();
     publish("prices.eur");
     publish("prices.eur");
     subscribe("prices.*", StartPoint.EARLIEST);
@@ -71,7 +71,7 @@ class DurableReaderTest {
         table,
         new TopicCounters(),
         acks,
-        cell -> told.add(cell.take()),
+        cell -> reported.add(cell.take()),
         Runnable::run,
         gone -> {});
   }
@@ -98,7 +98,7 @@ class DurableReaderTest {
     assertEquals(
         Code.UNKNOWN_SUBSCRIBER,
         assertThrows(NotCommittedException.class, () -> reader.ack("prices.eur", 2)).code());
-    assertEquals(List.of(), told);
+    assertEquals(List.of(), reported);
     assertEquals(List.of(1L, 2L), numbers(open().fetch(10, 1_000)));
   }
 
@@ -107,7 +107,7 @@ class DurableReaderTest {
     DurableReader reader = open();
     reader.fetch(10, 1_000).join();
     reader.ack("prices.eur", 1);
-    told.forEach(acks::tell);
+    reported.forEach(acks::record);
     assertEquals(List.of(2L), numbers(open().fetch(10, 1_000)));
     apply(new TopicCommand.Unsubscribe("shop"));
     subscribe("prices.*", StartPoint.LATEST);
@@ -137,7 +137,7 @@ class DurableReaderTest {
   }
 
   @Test
-  void topicTakenAwayAndGivenBack_endsTheReader() {
+  void topicTakenAwayAndRestored_endsTheReader() {
     DurableReader reader = open();
     reader.fetch(10, 1_000).join();
     subscribe("rates.*", StartPoint.EARLIEST);

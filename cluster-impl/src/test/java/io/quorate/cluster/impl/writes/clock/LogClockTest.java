@@ -53,9 +53,9 @@ class LogClockTest {
 
   /** The others say what their clocks show, this far from the right time. */
   private void hear(long second, long third) {
-    voters.told("n2", real + second);
-    voters.told("n3", real + third);
-    voters.look(VOTERS);
+    voters.onSample("n2", real + second);
+    voters.onSample("n3", real + third);
+    voters.refresh(VOTERS);
   }
 
   private long write() {
@@ -64,7 +64,7 @@ class LogClockTest {
   }
 
   @Test
-  void wrongClockOfTheLeader_doesNotCount_andIsToldOf() {
+  void wrongClockOfTheLeader_doesNotCount_andIsReported() {
     hear(0, 0);
     assertEquals(0, write());
     wrong = HOUR;
@@ -120,7 +120,7 @@ class LogClockTest {
   @Test
   void newClusterOfOne_believesItsClock() {
     assertEquals(0, write());
-    voters.look(List.of("n1"));
+    voters.refresh(List.of("n1"));
     pass(5);
     assertEquals(0, write());
   }

@@ -1,0 +1,158 @@
+/*
+ * Copyright 2026 The Quorate Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.quorate.cluster.impl;
+
+import io.quorate.cluster.ClusterConfig;
+import io.quorate.cluster.ConfigKeys;
+import io.quorate.cluster.impl.bootstrap.BootstrapCoordinator;
+import io.quorate.cluster.impl.bootstrap.BootstrapPreconditions;
+import io.quorate.cluster.impl.bootstrap.BootstrapStatus;
+import io.quorate.cluster.impl.bootstrap.ForeignClusters;
+import io.quorate.cluster.impl.bootstrap.SeedCheck;
+import io.quorate.cluster.impl.bootstrap.SingleNodeBootstrap;
+import io.quorate.cluster.impl.consensus.Consensus;
+import io.quorate.cluster.impl.discovery.Discovery;
+import io.quorate.cluster.impl.discovery.Sources;
+import io.quorate.cluster.impl.management.Json;
+import io.quorate.cluster.impl.management.NodeWarnings;
+import io.quorate.cluster.impl.management.PeerStatus;
+import io.quorate.cluster.impl.management.StatusReport;
+import io.quorate.cluster.impl.membership.Membership;
+import io.quorate.cluster.impl.reconfiguration.AutopilotRunner;
+import io.quorate.cluster.impl.reconfiguration.ForwardedChanges;
+import io.quorate.cluster.impl.reconfiguration.PeerLiveness;
+import io.quorate.cluster.impl.reconfiguration.RaftClusterAdmin;
+import io.quorate.cluster.impl.reconfiguration.VoterAdmission;
+import io.quorate.cluster.impl.storage.SnapshotTrigger;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * Constructs what forms and maintains the cluster: discovery, bootstrap, reconfiguration, snapshots
+ * and the status.
+ */
+final class ControlPlaneWiring {
+  final Discovery discovery;
+  final SeedCheck seedCheck;
+  final ForeignClusters foreign;
+  final SingleNodeBootstrap singleNodeBootstrap;
+  final BootstrapCoordinator bootstrap;
+  final VoterAdmission admission;
+  final PeerLiveness liveness;
+  final RaftClusterAdmin admin;
+  final AutopilotRunner autopilot;
+  final SnapshotTrigger snapshots;
+  final StatusReport report;
+  final Json json;
+  final PeerStatus peerStatus;
+
+  ControlPlaneWiring(CoreWiring core, DataPlaneWiring data, Sources sources) {
+    String nodeId = core.nodeId;
+    ClusterConfig config = core.config;
+    Consensus consensus = core.consensus;
+    Membership membership = core.membership;
+    String clusterName = config.get(ConfigKeys.CLUSTER_NAME);
+
+    this.discovery = new Discovery(sources, core.settings.discovery(), core.threads);
+    this.seedCheck = new SeedCheck(core.tls, discovery, membership, core.workers);
+    this.foreign = new ForeignClusters(nodeId, clusterName, membership);
+    BootstrapStatus status = new BootstrapStatus(config, core.identity, membership, core.proposals);
+    BootstrapPreconditions preconditions =
+        new BootstrapPreconditions(
+            config, consensus, membership, discovery, seedCheck, status::seen);
+    this.singleNodeBootstrap =
+        new SingleNodeBootstrap(
+            nodeId,
+            config,
+            consensus,
+            membership,
+            discovery,
+            core.proposals,
+            status,
+            preconditions,
+            seedCheck,
+            core.halt);
+    this.bootstrap =
+        new BootstrapCoordinator(
+            nodeId,
+            config,
+            core.identity,
+            consensus,
+            membership,
+            core.addresses,
+            core.proposals,
+            status,
+            core.halt);
+
+    this.admission = new VoterAdmission(config, consensus, membership);
+    this.liveness =
+        new PeerLiveness(
+            nodeId, config.get(ConfigKeys.RAFT_ELECTION_TIMEOUT_MAX), consensus, membership);
+    this.admin =
+        new RaftClusterAdmin(
+            nodeId,
+            consensus,
+            membership,
+            liveness,
+            core.addresses,
+            core.tables,
+            data.batcher,
+            core.links,
+            core.scheduler,
+            this::takeSnapshot,
+            core.lifecycle::isClosed);
+    new ForwardedChanges(admin, () -> consensus.view().leaderReady(), core.access.audit())
+        .register(core.calls);
+    this.autopilot =
+        new AutopilotRunner(
+            nodeId, core.settings.autopilot(), consensus, membership, liveness, admin);
+    this.snapshots =
+        new SnapshotTrigger(
+            nodeId,
+            consensus,
+            core.state,
+            core.halt,
+            core.counters,
+            admin::transferToUpToDateVoter,
+            config.get(ConfigKeys.RAFT_SNAPSHOT_ENTRIES),
+            config.get(ConfigKeys.RAFT_SNAPSHOT_BYTES));
+
+    NodeWarnings warnings =
+        new NodeWarnings(
+            config,
+            consensus,
+            discovery,
+            preconditions,
+            seedCheck,
+            foreign,
+            core.access,
+            data.delivery,
+            snapshots,
+            data.voterClocks,
+            data.logClock,
+            core.tls);
+    this.report =
+        new StatusReport(
+            clusterName,
+            nodeId,
+            consensus,
+            membership,
+            core.addresses,
+            core.state,
+            core.halt,
+            core.disk,
+            admission,
+            status::waiting,
+            warnings);
+    this.json = new Json();
+    this.peerStatus =
+        new PeerStatus(nodeId, consensus, core.links, report, autopilot, json, core.scheduler);
+    peerStatus.register(core.calls);
+  }
+
+  /** For the admin, which is constructed before the trigger. */
+  private CompletableFuture<Long> takeSnapshot() {
+    return snapshots.take();
+  }
+}

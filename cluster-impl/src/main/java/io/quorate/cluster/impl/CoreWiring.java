@@ -1,0 +1,119 @@
+/*
+ * Copyright 2026 The Quorate Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.quorate.cluster.impl;
+
+import io.quorate.cluster.ClusterConfig;
+import io.quorate.cluster.ConfigKeys;
+import io.quorate.cluster.impl.bootstrap.FileProposalStore;
+import io.quorate.cluster.impl.bootstrap.ProposalStore;
+import io.quorate.cluster.impl.consensus.Consensus;
+import io.quorate.cluster.impl.consensus.RatisConsensus;
+import io.quorate.cluster.impl.events.EventBus;
+import io.quorate.cluster.impl.format.AddressFile;
+import io.quorate.cluster.impl.handlers.HandlerRegistry;
+import io.quorate.cluster.impl.membership.Membership;
+import io.quorate.cluster.impl.membership.NodeInfo;
+import io.quorate.cluster.impl.reconfiguration.AddressBook;
+import io.quorate.cluster.impl.reconfiguration.ConfiguredNodes;
+import io.quorate.cluster.impl.rpc.CurrentRoute;
+import io.quorate.cluster.impl.rpc.IncomingCalls;
+import io.quorate.cluster.impl.rpc.Links;
+import io.quorate.cluster.impl.rpc.PeerLinks;
+import io.quorate.cluster.impl.security.Access;
+import io.quorate.cluster.impl.security.Tls;
+import io.quorate.cluster.impl.state.HaltSwitch;
+import io.quorate.cluster.impl.state.OutcomeSinks;
+import io.quorate.cluster.impl.state.ReplicatedState;
+import io.quorate.cluster.impl.state.Tables;
+import io.quorate.cluster.impl.storage.DiskWatch;
+import io.quorate.cluster.impl.storage.NodeIdentity;
+import io.quorate.cluster.impl.telemetry.NodeCounters;
+import io.quorate.cluster.impl.threads.Threads;
+import java.time.Clock;
+import java.util.Optional;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.function.Consumer;
+
+/** Constructs what everything else stands on: the replicated state, consensus and membership. */
+final class CoreWiring {
+  final NodeSettings settings;
+  final HandlerRegistry handlers;
+  final Threads threads;
+  final ClusterConfig config;
+  final NodeIdentity identity;
+  final String nodeId;
+  final NodeLifecycle lifecycle;
+  final ProposalStore proposals;
+  final Optional<Tls> tls;
+  final ScheduledExecutorService scheduler;
+  final ExecutorService workers;
+  final NodeCounters counters;
+  final EventBus events;
+  final HaltSwitch halt;
+  final DiskWatch disk;
+  final OutcomeSinks sinks;
+  final ReplicatedState state;
+  final Tables tables;
+  final DeferredNodeEvents listener;
+  final AddressBook addresses;
+  final Consensus consensus;
+  final Membership membership;
+  final Access access;
+  final CurrentRoute route;
+  final Links links;
+  final IncomingCalls calls;
+
+  CoreWiring(
+      NodeSettings settings, HandlerRegistry handlers, Threads threads, Consumer<String> onHalt) {
+    this.settings = settings;
+    this.handlers = handlers;
+    this.threads = threads;
+    this.config = settings.config();
+    this.identity = settings.identity();
+    this.nodeId = config.get(ConfigKeys.NODE_ID);
+    this.lifecycle = new NodeLifecycle(config);
+    this.proposals = new FileProposalStore(config.get(ConfigKeys.DATA_DIR));
+    ConfiguredNodes configured = new ConfiguredNodes(identity, this::consensus);
+    this.tls = settings.tls().map(files -> new Tls(files, Clock.systemUTC(), configured));
+    this.scheduler = threads.scheduler("timer");
+    this.workers = threads.virtual("work");
+    this.counters = new NodeCounters();
+    this.events = new EventBus(nodeId, workers);
+
+    this.halt = new HaltSwitch(nodeId, onHalt);
+    this.disk =
+        new DiskWatch(nodeId, identity.groups(), config.get(ConfigKeys.RAFT_FREE_SPACE_MIN));
+    this.sinks = new OutcomeSinks();
+    this.state = new ReplicatedState(settings.applier(), handlers, sinks, halt, counters, threads);
+    this.tables = state.tables();
+
+    this.listener = new DeferredNodeEvents();
+    this.addresses =
+        new AddressBook(
+            this::member, tables.members(), config.get(ConfigKeys.DATA_DIR).map(AddressFile::new));
+    this.consensus =
+        new RatisConsensus(
+            settings.consensus(proposals.accepted()), addresses, state, listener, threads, tls);
+    this.membership =
+        Membership.jgroups(
+            settings.membership(), settings.nodeInfo(handlers), listener, threads, tls);
+    this.access = new Access(config, tls, () -> configured.withMembers(membership));
+
+    this.route = new CurrentRoute();
+    this.links = new PeerLinks(consensus);
+    this.calls = new IncomingCalls(nodeId, () -> consensus.view().leaderReady());
+  }
+
+  /** For TLS, which is constructed before consensus. */
+  private Consensus consensus() {
+    return consensus;
+  }
+
+  /** For the address book, which is constructed before membership. */
+  private Optional<NodeInfo> member(String id, String incarnation) {
+    return membership.member(id, incarnation);
+  }
+}

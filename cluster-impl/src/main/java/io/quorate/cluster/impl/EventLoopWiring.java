@@ -1,0 +1,160 @@
+/*
+ * Copyright 2026 The Quorate Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.quorate.cluster.impl;
+
+import io.quorate.cluster.ClusterConfig;
+import io.quorate.cluster.ConfigKeys;
+import io.quorate.cluster.impl.consensus.Consensus;
+import io.quorate.cluster.impl.consensus.Peer;
+import io.quorate.cluster.impl.consensus.RaftView;
+import io.quorate.cluster.impl.leadership.CommonOperations;
+import io.quorate.cluster.impl.leadership.EarlyElection;
+import io.quorate.cluster.impl.leadership.LeaderTasks;
+import io.quorate.cluster.impl.leadership.Readiness;
+import io.quorate.cluster.impl.leadership.RoleWatch;
+import io.quorate.cluster.impl.membership.Membership;
+import io.quorate.cluster.impl.membership.MessageKinds;
+import io.quorate.cluster.impl.reconfiguration.RemovalHandler;
+import io.quorate.cluster.impl.rpc.CallKind;
+import io.quorate.cluster.impl.rpc.Route;
+import io.quorate.cluster.impl.state.digests.DigestExchange;
+import io.quorate.cluster.impl.storage.ClusterIdRecorder;
+import io.quorate.cluster.impl.storage.KnownShapes;
+import io.quorate.cluster.impl.writes.clock.ClockExchange;
+import java.util.concurrent.CompletableFuture;
+
+/** Constructs the event loop and the parts that only it drives, and says what each tick runs. */
+final class EventLoopWiring {
+  final NodeEventLoop loop;
+  final Readiness readiness;
+  final RemovalHandler removal;
+  final ConsensusEvents consensusEvents;
+  final MembershipEvents membershipEvents;
+  private final CoreWiring core;
+  private final DataPlaneWiring data;
+  private final ControlPlaneWiring control;
+  private final RoleWatch roles;
+  private final LeaderTasks leaderTasks;
+  private final DigestExchange digests;
+  private final ClockExchange clocks;
+  private final ClusterIdRecorder recorder;
+
+  EventLoopWiring(CoreWiring core, DataPlaneWiring data, ControlPlaneWiring control) {
+    this.core = core;
+    this.data = data;
+    this.control = control;
+    String nodeId = core.nodeId;
+    ClusterConfig config = core.config;
+    Consensus consensus = core.consensus;
+    Membership membership = core.membership;
+
+    this.loop = new NodeEventLoop(nodeId, core.scheduler, this::tick, this::slowTick);
+    this.readiness =
+        new Readiness(
+            nodeId,
+            core.state,
+            data.barriers,
+            control.admission,
+            () -> CommonOperations.of(consensus.view(), core.handlers, membership),
+            data.completions,
+            loop::requestTick);
+    this.roles = new RoleWatch(nodeId, core.events, core.counters, core.route, data.batcher);
+    this.leaderTasks =
+        new LeaderTasks(
+            core.handlers,
+            membership,
+            core.tables,
+            data.batcher,
+            () -> core.identity.node().epoch());
+    EarlyElection election =
+        new EarlyElection(
+            nodeId,
+            consensus,
+            membership,
+            core.scheduler,
+            MessageKinds.LOG_END,
+            config.get(ConfigKeys.RAFT_ELECTION_TIMEOUT_MIN),
+            config.get(ConfigKeys.RAFT_ELECTION_TIMEOUT_MAX));
+    this.digests =
+        DigestExchange.of(
+            nodeId, core.state, consensus, membership, core.links, core.halt, core.scheduler);
+    this.removal =
+        new RemovalHandler(
+            nodeId,
+            config.get(ConfigKeys.ROLE),
+            consensus,
+            membership,
+            core.route,
+            data.batcher,
+            core.halt,
+            control.peerStatus::status,
+            core.scheduler,
+            loop::execute);
+    this.clocks =
+        new ClockExchange(
+            data.voterClocks, message -> membership.broadcast(MessageKinds.CLOCK, message));
+    this.recorder =
+        new ClusterIdRecorder(
+            nodeId, core.identity, new KnownShapes(config), core.tables, membership);
+
+    this.consensusEvents =
+        new ConsensusEvents(
+            nodeId, loop, core.calls, recorder, removal, core.halt, core.lifecycle::isClosed);
+    this.membershipEvents =
+        new MembershipEvents(
+            nodeId,
+            loop,
+            consensus,
+            election,
+            clocks,
+            digests,
+            control.bootstrap,
+            data.delivery,
+            control.report,
+            core.events);
+    core.calls.on(CallKind.DIGEST, digests::answer);
+    core.calls.on(
+        CallKind.REMOVED,
+        body -> {
+          loop.execute(removal::onRemovalNotice);
+          return CompletableFuture.completedFuture(new byte[0]);
+        });
+  }
+
+  /** Ten times a second, and whenever consensus or membership has changed. */
+  private void tick() {
+    RaftView view = core.halt.isHalted() ? RaftView.NONE : removal.reconcile(core.consensus.view());
+    Route route = roles.updateRoute(view);
+    core.addresses.refresh(view);
+    core.consensus.onAddressesChanged();
+    data.voterClocks.refresh(view.peers().stream().filter(Peer::voter).map(Peer::nodeId).toList());
+    roles.publishChanges(view);
+    recorder.tick(view);
+    leaderTasks.tick(view, readiness.hasCaughtUp());
+    control.foreign.logNewClusters(view);
+    control.singleNodeBootstrap.tick(view);
+    control.bootstrap.tick(view);
+    control.autopilot.tick(view);
+    readiness.tick(route);
+    data.subscriptions.tick(view, readiness.hasCaughtUp());
+    digests.tick();
+  }
+
+  /** Once a second. */
+  private void slowTick() {
+    if (removal.isStoppedUnexplained()) {
+      consensusEvents.failed(
+          "the engine has stopped, and no leader says that this node was removed", null);
+    }
+    core.disk.refresh();
+    control.seedCheck.tick(core.consensus.view().clusterId().isEmpty());
+    clocks.tick();
+    control.snapshots.tick();
+    digests.requestDigests();
+    digests.confirm();
+    core.consensus.tick(
+        peer -> core.membership.member(peer.nodeId(), peer.incarnation()).isPresent());
+  }
+}

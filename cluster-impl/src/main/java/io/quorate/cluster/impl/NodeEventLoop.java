@@ -1,0 +1,81 @@
+/*
+ * Copyright 2026 The Quorate Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.quorate.cluster.impl;
+
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Runs the node's periodic work and its reactions to events on the scheduler's one thread, so that
+ * the parts it drives need no locks.
+ */
+final class NodeEventLoop {
+  private static final Logger LOG = LoggerFactory.getLogger(NodeEventLoop.class);
+
+  private static final long TICK_MILLIS = 100;
+  private static final long SLOW_TICK_MILLIS = 1_000;
+
+  private final String nodeId;
+  private final ScheduledExecutorService scheduler;
+  private final Runnable tick;
+  private final Runnable slowTick;
+  private final AtomicBoolean tickRequested = new AtomicBoolean();
+
+  NodeEventLoop(
+      String nodeId, ScheduledExecutorService scheduler, Runnable tick, Runnable slowTick) {
+    this.nodeId = nodeId;
+    this.scheduler = scheduler;
+    this.tick = tick;
+    this.slowTick = slowTick;
+  }
+
+  void start() {
+    scheduler.scheduleWithFixedDelay(this::tickNow, 0, TICK_MILLIS, TimeUnit.MILLISECONDS);
+    scheduler.scheduleWithFixedDelay(
+        () -> run(slowTick, "a periodic check failed, trying again"),
+        SLOW_TICK_MILLIS,
+        SLOW_TICK_MILLIS,
+        TimeUnit.MILLISECONDS);
+  }
+
+  void stop() {
+    scheduler.shutdownNow();
+  }
+
+  /** Queues a task; it is dropped once the loop has stopped. */
+  void execute(Runnable task) {
+    try {
+      scheduler.execute(() -> run(task, "what was heard could not be dealt with"));
+    } catch (RejectedExecutionException e) {
+      LOG.debug("{}: closing", nodeId, e);
+    }
+  }
+
+  /** Ticks as soon as possible; from any thread. */
+  void requestTick() {
+    if (tickRequested.compareAndSet(false, true)) {
+      execute(this::tickNow);
+    }
+  }
+
+  /** Ticks at once; only on the loop's thread. */
+  void tickNow() {
+    tickRequested.set(false);
+    run(tick, "looking at consensus failed, trying again");
+  }
+
+  /** The scheduler would swallow the exception, and end a periodic task. */
+  private void run(Runnable task, String warning) {
+    try {
+      task.run();
+    } catch (RuntimeException e) {
+      LOG.warn("{}: {}", nodeId, warning, e);
+    }
+  }
+}

@@ -1,0 +1,203 @@
+/*
+ * Copyright 2026 The Quorate Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.quorate.cluster.impl;
+
+import io.quorate.cluster.ClusterException.Code;
+import io.quorate.cluster.ConfigKeys;
+import io.quorate.cluster.event.NodeHalted;
+import io.quorate.cluster.impl.consensus.NettyThreadLocals;
+import io.quorate.cluster.impl.discovery.DiscoveryResult;
+import io.quorate.cluster.impl.discovery.Sources;
+import io.quorate.cluster.impl.handlers.HandlerRegistry;
+import io.quorate.cluster.impl.leadership.GracefulShutdown;
+import io.quorate.cluster.impl.management.AutopilotJson;
+import io.quorate.cluster.impl.management.Backups;
+import io.quorate.cluster.impl.management.ManagementService;
+import io.quorate.cluster.impl.management.ManagementSettings;
+import io.quorate.cluster.impl.management.NodeDiagnostics;
+import io.quorate.cluster.impl.management.NodeMetricsSource;
+import io.quorate.cluster.impl.management.StatusJson;
+import io.quorate.cluster.impl.management.net.ManagementServer;
+import io.quorate.cluster.impl.membership.AdvertisedAddresses;
+import io.quorate.cluster.impl.membership.Seeds;
+import io.quorate.cluster.impl.rpc.Route;
+import io.quorate.cluster.impl.security.CredentialsReloader;
+import io.quorate.cluster.impl.telemetry.MetricsSource;
+import io.quorate.cluster.impl.telemetry.NodeMetrics;
+import io.quorate.cluster.impl.telemetry.PrometheusText;
+import io.quorate.cluster.impl.threads.Threads;
+import io.quorate.cluster.spi.NodeHealth;
+import java.time.Clock;
+import java.time.Duration;
+
+/**
+ * The composition root: constructs a node, and says in which order its parts start, halt and close.
+ * It continues in the other {@code Wiring} classes; no part is given any of them.
+ */
+final class NodeWiring {
+  private final CoreWiring core;
+  private final DataPlaneWiring data;
+  private final ControlPlaneWiring control;
+  private final EventLoopWiring tasks;
+  private final MetricsSource metrics;
+  private final NodeDiagnostics diagnostics;
+  private final ManagementServer management;
+  private final Node node;
+
+  NodeWiring(NodeSettings settings, HandlerRegistry handlers, Sources sources, Threads threads) {
+    this.core = new CoreWiring(settings, handlers, threads, this::onHalt);
+    this.data = new DataPlaneWiring(core);
+    this.control = new ControlPlaneWiring(core, data, sources);
+    this.tasks = new EventLoopWiring(core, data, control);
+    this.metrics =
+        new NodeMetricsSource(
+            core.consensus,
+            core.membership,
+            control.discovery,
+            core.state,
+            data.writes,
+            data.delivery,
+            core.identity,
+            core.disk,
+            control.snapshots,
+            control.report,
+            core.tls);
+    this.diagnostics =
+        new NodeDiagnostics(
+            core.nodeId,
+            core.config,
+            core.consensus,
+            core.state,
+            core.halt,
+            core.disk,
+            control.report,
+            core.tls,
+            Clock.systemUTC());
+    this.management =
+        new ManagementServer(
+            core.config, this::newManagementService, control.json, threads, core.tls, core.access);
+    this.node =
+        new Node(
+            core.nodeId,
+            data.newOperations(tasks.readiness::hasCaughtUp),
+            data.publisher,
+            data.delivery,
+            core.tables.topics(),
+            data.durableSubscribers,
+            core.consensus,
+            control.report,
+            diagnostics,
+            core.events,
+            tasks.readiness,
+            control.admin,
+            () -> NodeMetrics.flat(core.counters, metrics),
+            management,
+            core.lifecycle);
+    addStartSteps(core.lifecycle);
+    addCloseSteps(core.lifecycle);
+  }
+
+  Node start() {
+    core.lifecycle.start(core.membership::self);
+    return node;
+  }
+
+  private void addStartSteps(NodeLifecycle lifecycle) {
+    CredentialsReloader reloader = new CredentialsReloader(core.nodeId, core.tls, core.access);
+    lifecycle.onStart(() -> core.listener.connect(tasks.consensusEvents, tasks.membershipEvents));
+    lifecycle.onStart(core.consensus::start);
+    lifecycle.onStart(() -> control.discovery.start(this::onDiscovered));
+    lifecycle.onStart(core.membership::start);
+    lifecycle.onStart(this::announceAddresses);
+    lifecycle.onStart(management::start);
+    lifecycle.onStart(this::announceAddresses);
+    lifecycle.onStart(() -> reloader.start(core.threads, core.config.get(ConfigKeys.TLS_RELOAD)));
+    lifecycle.onStart(tasks.loop::start);
+  }
+
+  private void addCloseSteps(NodeLifecycle lifecycle) {
+    Duration timeout = core.config.get(ConfigKeys.SHUTDOWN_TIMEOUT);
+    GracefulShutdown shutdown =
+        new GracefulShutdown(
+            core.nodeId,
+            core.config,
+            core.consensus,
+            core.halt,
+            control.admin,
+            control.liveness,
+            data.writes,
+            timeout,
+            tasks.removal::isRemoved);
+    lifecycle.onClose("shutdown", shutdown::begin);
+    lifecycle.onClose("management", management::close);
+    lifecycle.onCloseIfStarted(
+        "topics", () -> data.delivery.drain(System.nanoTime() + timeout.toNanos() / 2));
+    lifecycle.onCloseIfStarted("hand-over", shutdown::leaveOrTransfer);
+    lifecycle.onCloseIfStarted("writes", shutdown::awaitPendingWrites);
+    lifecycle.onClose("event loop", tasks.loop::stop);
+    lifecycle.onClose("writes", data.writes::close);
+    lifecycle.onClose("reads", data.reads::close);
+    lifecycle.onClose("batcher", () -> data.batcher.failQueued(Code.CLOSED, "the node is closing"));
+    lifecycle.onClose("readiness", tasks.readiness::close);
+    lifecycle.onClose("discovery", control.discovery::close);
+    lifecycle.onClose("membership", core.membership::close);
+    lifecycle.onClose("handlers' methods", () -> core.state.awaitIdle(timeout));
+    lifecycle.onClose("consensus", core.consensus::close);
+    lifecycle.onClose(
+        "log",
+        () -> {
+          if (shutdown.isRemoved()) {
+            core.identity.archiveLog();
+          }
+        });
+    lifecycle.onClose("reconfiguration", control.admin::close);
+    lifecycle.onClose("threads", core.threads::close);
+    lifecycle.onClose("handlers", core.handlers::close);
+    lifecycle.onClose("data directory", core.identity::close);
+    lifecycle.onClose("thread-local caches", NettyThreadLocals::release);
+  }
+
+  private void onHalt(String reason) {
+    core.counters.halted();
+    core.events.publish(new NodeHalted(reason));
+    core.consensus.halt();
+    core.route.set(new Route.Nowhere());
+    data.batcher.failQueued(Code.HALTED, "the node is halted");
+    data.delivery.halt();
+  }
+
+  private void onDiscovered(DiscoveryResult found) {
+    core.membership.setSeeds(new Seeds(found.addresses(), found.names(), found.definite()));
+  }
+
+  private void announceAddresses() {
+    new AdvertisedAddresses(core.config)
+        .announce(core.membership, core.consensus.port(), management.advertised());
+  }
+
+  private ManagementService newManagementService(ManagementSettings settings) {
+    return new ManagementService(
+        settings,
+        node,
+        control.peerStatus::leaderStatus,
+        new StatusJson(control.json),
+        core.counters,
+        new PrometheusText(core.counters, metrics),
+        new NodeHealth(node, core.config.get(ConfigKeys.HEALTH_MAX_LAG)),
+        data.durableSubscribers,
+        control.peerStatus,
+        new AutopilotJson(control.json),
+        new Backups(
+            core.config,
+            core.identity,
+            core.consensus,
+            core.state,
+            core.halt,
+            data.barriers,
+            core.threads,
+            Clock.systemUTC()),
+        diagnostics);
+  }
+}

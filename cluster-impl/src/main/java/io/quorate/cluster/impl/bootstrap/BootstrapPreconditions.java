@@ -1,0 +1,141 @@
+/*
+ * Copyright 2026 The Quorate Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.quorate.cluster.impl.bootstrap;
+
+import io.quorate.cluster.ClusterConfig;
+import io.quorate.cluster.ConfigKeys;
+import io.quorate.cluster.impl.bootstrap.BootstrapTransport.ObservedNode;
+import io.quorate.cluster.impl.consensus.Consensus;
+import io.quorate.cluster.impl.discovery.Discovery;
+import io.quorate.cluster.impl.discovery.IncompleteSource;
+import io.quorate.cluster.impl.membership.Membership;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+
+/**
+ * Why a node that was told to form a cluster must not do it yet, though nobody has answered: its
+ * list of members is late or wrong, or somebody is there that may form another cluster. A list is
+ * believed when every source has given one and all its members have addresses; one that is
+ * discovered, when this node itself is in it. Safe for use from any thread.
+ */
+public final class BootstrapPreconditions {
+  private static final String LIST =
+      "mend the list, or form without looking by quorate.discovery.kind=static";
+
+  private final ClusterConfig config;
+  private final Consensus consensus;
+  private final Membership membership;
+  private final Discovery discovery;
+  private final SeedCheck seeds;
+  private final Supplier<List<ObservedNode>> seen;
+
+  public BootstrapPreconditions(
+      ClusterConfig config,
+      Consensus consensus,
+      Membership membership,
+      Discovery discovery,
+      SeedCheck seeds,
+      Supplier<List<ObservedNode>> seen) {
+    this.config = config;
+    this.consensus = consensus;
+    this.membership = membership;
+    this.discovery = discovery;
+    this.seeds = seeds;
+    this.seen = seen;
+  }
+
+  /** What blocks the bootstrap, and the way out. */
+  public Optional<BootstrapBlocker> blocker() {
+    if (!config.get(ConfigKeys.BOOTSTRAP) || consensus.view().clusterId().isPresent()) {
+      return Optional.empty();
+    }
+    return sizeConflict().map(text -> new BootstrapBlocker(text, false)).or(this::seedListBlocker);
+  }
+
+  /** Who may form a cluster of another number of nodes. */
+  Optional<String> sizeConflict() {
+    BootstrapExpectations alone = new BootstrapExpectations(1, seen.get());
+    return alone.mayFormAlone() || alone.clusterSeen()
+        ? Optional.empty()
+        : Optional.of(
+            "%s does not form a cluster yet: it has quorate.bootstrap=true, and %s; set one or the other on all, or stop those that are not to form the cluster"
+                .formatted(config.get(ConfigKeys.NODE_ID), alone.others()));
+  }
+
+  private Optional<BootstrapBlocker> seedListBlocker() {
+    if (membership.seedsAnswered()) {
+      return Optional.empty();
+    }
+    List<IncompleteSource> gaps = discovery.incompleteSources();
+    return seeds
+        .refusing()
+        .map(
+            there ->
+                permanent(
+                    there + " and it do not trust each other's certificates",
+                    "see the status of the other nodes, or take them out of the list"))
+        .or(() -> unansweredSource(gaps))
+        .or(() -> unresolvedHosts(gaps, false))
+        .or(this::selfNotListed)
+        .or(() -> unresolvedHosts(gaps, true));
+  }
+
+  private Optional<BootstrapBlocker> unansweredSource(List<IncompleteSource> gaps) {
+    return gaps.stream()
+        .filter(gap -> !gap.answered())
+        .findFirst()
+        .map(
+            gap ->
+                permanent(
+                    "discovery by " + gap.title() + " has not given a list yet",
+                    gap.fixed() ? "mend DNS, or write IP addresses in " + gap.title() : LIST));
+  }
+
+  /** A member whose host has no address cannot be asked, though it may be in a cluster. */
+  private Optional<BootstrapBlocker> unresolvedHosts(List<IncompleteSource> gaps, boolean absent) {
+    for (IncompleteSource gap : gaps) {
+      String missing =
+          gap.missing().stream()
+              .filter(each -> each.absent() == absent)
+              .map(each -> each.member().toString())
+              .filter(member -> !member.equals(membership.self().membershipAddress()))
+              .sorted()
+              .collect(Collectors.joining(", "));
+      if (!missing.isEmpty()) {
+        String out = "mend DNS, or take it out of " + gap.title();
+        return Optional.of(
+            absent
+                ? new BootstrapBlocker(
+                    message(
+                        "there is no such host as in %s; it forms one when that has been so for %s, unless somebody answers"
+                            .formatted(missing, BootstrapDelay.ABSENT),
+                        out + " to form one sooner"),
+                    true)
+                : permanent("there is no address yet for " + missing, out));
+      }
+    }
+    return Optional.empty();
+  }
+
+  private Optional<BootstrapBlocker> selfNotListed() {
+    return discovery.isFixed() || membership.isSeed()
+        ? Optional.empty()
+        : Optional.of(
+            permanent(
+                "what discovery has found does not name this node, %s, so it may be another's list"
+                    .formatted(membership.self().membershipAddress()),
+                LIST));
+  }
+
+  private BootstrapBlocker permanent(String why, String out) {
+    return new BootstrapBlocker(message(why, out), false);
+  }
+
+  private String message(String why, String out) {
+    return config.get(ConfigKeys.NODE_ID) + " does not form a cluster yet: " + why + "; " + out;
+  }
+}

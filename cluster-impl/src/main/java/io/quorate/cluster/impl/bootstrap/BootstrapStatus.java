@@ -1,0 +1,110 @@
+/*
+ * Copyright 2026 The Quorate Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.quorate.cluster.impl.bootstrap;
+
+import io.quorate.cluster.ClusterConfig;
+import io.quorate.cluster.ConfigKeys;
+import io.quorate.cluster.impl.bootstrap.BootstrapTransport.ObservedNode;
+import io.quorate.cluster.impl.membership.AnnouncedNumber;
+import io.quorate.cluster.impl.membership.Membership;
+import io.quorate.cluster.impl.membership.NodeInfo;
+import io.quorate.cluster.impl.reconfiguration.autopilot.AnnouncedRole;
+import io.quorate.cluster.impl.storage.NodeIdentity;
+import io.quorate.cluster.spi.LogCode;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** What a node that is to form a cluster waits for. Safe for use from any thread. */
+public final class BootstrapStatus {
+  private static final Logger LOG = LoggerFactory.getLogger(BootstrapStatus.class);
+
+  /** What is not tried again any more may have been mended. */
+  private static final Duration LASTS = Duration.ofSeconds(10);
+
+  private final String nodeId;
+  private final int expected;
+  private final NodeIdentity identity;
+  private final Membership membership;
+  private final ProposalStore proposals;
+  private volatile String problem = "";
+  private volatile long failedAt;
+  private volatile String refusal = "";
+
+  public BootstrapStatus(
+      ClusterConfig config, NodeIdentity identity, Membership membership, ProposalStore proposals) {
+    this.nodeId = config.get(ConfigKeys.NODE_ID);
+    this.expected = config.get(ConfigKeys.BOOTSTRAP_EXPECT);
+    this.identity = identity;
+    this.membership = membership;
+    this.proposals = proposals;
+  }
+
+  /** What this node announces: bootstrap forms a cluster of one. */
+  public static int expectedSize(ClusterConfig config) {
+    return config.get(ConfigKeys.BOOTSTRAP) ? 1 : config.get(ConfigKeys.BOOTSTRAP_EXPECT);
+  }
+
+  /** Whether this storage belongs to a cluster, also one that it cannot take part in yet. */
+  boolean belongsToCluster() {
+    return identity.node().clusterUuid() != null;
+  }
+
+  /** What is waited for, and the way out. */
+  public Optional<String> waiting() {
+    if (belongsToCluster()) {
+      return Optional.empty();
+    }
+    if (!problem.isEmpty() && System.nanoTime() - failedAt < LASTS.toNanos()) {
+      return Optional.of(nodeId + " cannot form a cluster: " + problem);
+    }
+    List<ObservedNode> seen = seen();
+    Optional<String> bound =
+        proposals
+            .accepted()
+            .flatMap(proposal -> new AcceptedProposal(proposal, seen).waiting(nodeId));
+    if (bound.isPresent() || expected == 0) {
+      return bound;
+    }
+    return new BootstrapExpectations(expected, seen)
+        .waiting(nodeId)
+        .map(waiting -> refusal.isEmpty() ? waiting : waiting + "; " + refusal);
+  }
+
+  /** What could not be done; it is told once, and tried again. */
+  void failed(RuntimeException cause) {
+    String now = String.valueOf(cause.getMessage());
+    if (!now.equals(problem)) {
+      LOG.warn("{}: {} cannot form a cluster, trying again: {}", nodeId, LogCode.NOT_FORMED, now);
+    }
+    failedAt = System.nanoTime();
+    problem = now;
+  }
+
+  /** The disk takes a proposal, or lets go of one. */
+  void succeeded() {
+    problem = "";
+  }
+
+  /** Who has refused last, and why; empty if nobody has. */
+  void refused(String by) {
+    refusal = by;
+  }
+
+  /** All that are seen, this node included. */
+  public List<ObservedNode> seen() {
+    return membership.view().members().stream().map(BootstrapStatus::seen).toList();
+  }
+
+  private static ObservedNode seen(NodeInfo info) {
+    return new ObservedNode(
+        new InitialVoter(info.nodeId(), info.incarnation(), info.raftAddress()),
+        AnnouncedRole.of(info.roles()) == AnnouncedRole.VOTER,
+        AnnouncedNumber.EXPECTED.of(info.roles()),
+        Optional.ofNullable(info.clusterUuid()));
+  }
+}

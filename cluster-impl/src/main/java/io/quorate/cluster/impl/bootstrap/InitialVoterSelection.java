@@ -1,0 +1,60 @@
+/*
+ * Copyright 2026 The Quorate Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.quorate.cluster.impl.bootstrap;
+
+import io.quorate.cluster.impl.bootstrap.BootstrapTransport.ObservedNode;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Decides whether this node proposes a cluster, and with which voters. The candidates with the
+ * lowest ids are the voters, and the first of them proposes. Confined to one thread.
+ */
+final class InitialVoterSelection {
+  /** How long the same candidates must be seen before one of them proposes. */
+  private static final Duration STEADY = Duration.ofSeconds(1);
+
+  private final String nodeId;
+  private final int expected;
+  private final ProposalRefusals refusals;
+  private List<InitialVoter> candidates = List.of();
+  private long candidatesSince;
+
+  InitialVoterSelection(String nodeId, int expected, ProposalRefusals refusals) {
+    this.nodeId = nodeId;
+    this.expected = expected;
+    this.refusals = refusals;
+  }
+
+  /** The voters to propose now; empty if this node has to wait, or is not the proposer. */
+  Optional<List<InitialVoter>> select(List<ObservedNode> seen, long nowNanos) {
+    BootstrapExpectations expectations = new BootstrapExpectations(expected, seen);
+    List<InitialVoter> lowest =
+        expectations
+            .candidates()
+            .filter(voter -> !refusals.isExcluded(voter, nowNanos))
+            .limit(expected)
+            .toList();
+    // The wait starts over for as long as nodes expect different counts.
+    if (expectations.hasConflict() || !lowest.equals(candidates)) {
+      candidates = lowest;
+      candidatesSince = nowNanos;
+    }
+    if (refusals.isBackingOff(nowNanos)
+        || expectations.clusterSeen()
+        || lowest.size() < expected
+        || !lowest.get(0).nodeId().equals(nodeId)
+        || nowNanos - candidatesSince < STEADY.toNanos()) {
+      return Optional.empty();
+    }
+    return Optional.of(lowest);
+  }
+
+  /** Starts the wait over, after a proposal was withdrawn. */
+  void reset() {
+    candidates = List.of();
+  }
+}

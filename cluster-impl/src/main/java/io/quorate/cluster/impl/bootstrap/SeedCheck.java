@@ -1,0 +1,138 @@
+/*
+ * Copyright 2026 The Quorate Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.quorate.cluster.impl.bootstrap;
+
+import io.quorate.cluster.impl.discovery.Discovery;
+import io.quorate.cluster.impl.discovery.DiscoveryResult;
+import io.quorate.cluster.impl.membership.Membership;
+import io.quorate.cluster.impl.security.Plane;
+import io.quorate.cluster.impl.security.Tls;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.net.SocketTimeoutException;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentSkipListSet;
+import java.util.concurrent.ExecutorService;
+import javax.net.ssl.SSLSocket;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Tells seeds that are there and do not accept this node's certificate, or show none that it
+ * accepts, from seeds that are down: membership hears nothing of either. Confined to the
+ * scheduler's thread, but for what it answers.
+ */
+public final class SeedCheck {
+  private static final long PAUSE_NANOS = Duration.ofSeconds(5).toNanos();
+  private static final int CONNECT_MILLIS = 1_000;
+
+  /** An alert comes at once; whoever accepts the certificate waits for more (RFC 8446 §4.4.2.4). */
+  private static final int ALERT_MILLIS = 500;
+
+  private final Optional<Tls> tls;
+  private final Discovery discovery;
+  private final Membership membership;
+  private final ExecutorService threads;
+  private CompletableFuture<?> running = CompletableFuture.completedFuture(null);
+  private long endedNanos;
+  private volatile @Nullable Set<String> refusing;
+
+  public SeedCheck(
+      Optional<Tls> tls, Discovery discovery, Membership membership, ExecutorService threads) {
+    this.tls = tls;
+    this.discovery = discovery;
+    this.membership = membership;
+    this.threads = threads;
+  }
+
+  /** Asks now and then, as long as no seed answers membership. */
+  public void tick(boolean outside) {
+    Optional<DiscoveryResult> seeds = discovery.latest();
+    if (!outside || tls.isEmpty() || membership.seedsAnswered()) {
+      refusing = Set.of();
+    } else if (seeds.isPresent()
+        && running.isDone()
+        && (refusing == null || System.nanoTime() - endedNanos > PAUSE_NANOS)) {
+      running = ask(seeds.get());
+    }
+  }
+
+  private CompletableFuture<?> ask(DiscoveryResult seeds) {
+    String self = membership.self().membershipAddress();
+    Set<String> found = new ConcurrentSkipListSet<>();
+    return CompletableFuture.allOf(
+            seeds.addresses().stream()
+                .filter(seed -> !name(seed).equals(self))
+                .map(
+                    seed ->
+                        CompletableFuture.runAsync(
+                            () -> {
+                              if (refuses(seed)) {
+                                found.add(name(seed));
+                              }
+                            },
+                            threads))
+                .toArray(CompletableFuture<?>[]::new))
+        .thenRun(
+            () -> {
+              endedNanos = System.nanoTime();
+              refusing = found;
+            });
+  }
+
+  /** Whether it is known who refuses this node; false before the first seeds were asked. */
+  boolean hasAsked() {
+    return refusing != null;
+  }
+
+  /** What somebody should see to who wants this node in a cluster. */
+  public Optional<String> problem() {
+    return refusing()
+        .map(
+            seeds ->
+                membership.self().nodeId()
+                    + " is not accepted: "
+                    + seeds
+                    + " and it do not trust each other's certificates; the status of the other"
+                    + " nodes says why");
+  }
+
+  /** Who is there and does not accept this node's certificate, if anybody. */
+  Optional<String> refusing() {
+    Set<String> found = refusing;
+    return found == null || found.isEmpty()
+        ? Optional.empty()
+        : Optional.of(String.join(", ", found));
+  }
+
+  private static String name(InetSocketAddress seed) {
+    return seed.getAddress().getHostAddress() + ":" + seed.getPort();
+  }
+
+  private boolean refuses(InetSocketAddress seed) {
+    try (Socket socket =
+        tls.orElseThrow().context(Plane.MEMBERSHIP).getSocketFactory().createSocket()) {
+      socket.connect(seed, CONNECT_MILLIS);
+      return !accepts((SSLSocket) socket);
+    } catch (IOException e) {
+      return false; // nobody is there
+    }
+  }
+
+  private static boolean accepts(SSLSocket socket) {
+    try {
+      socket.setSoTimeout(ALERT_MILLIS);
+      socket.startHandshake();
+      return socket.getInputStream().read() >= 0;
+    } catch (SocketTimeoutException e) {
+      return true;
+    } catch (IOException e) {
+      return false;
+    }
+  }
+}

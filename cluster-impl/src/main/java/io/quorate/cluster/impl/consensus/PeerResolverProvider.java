@@ -1,0 +1,107 @@
+/*
+ * Copyright 2026 The Quorate Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.quorate.cluster.impl.consensus;
+
+import io.quorate.cluster.HostPort;
+import io.quorate.cluster.impl.consensus.PeerAddresses.Location;
+import java.net.URI;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.apache.ratis.thirdparty.io.grpc.NameResolver;
+import org.apache.ratis.thirdparty.io.grpc.NameResolverProvider;
+import org.apache.ratis.thirdparty.io.grpc.NameResolverRegistry;
+
+/**
+ * The gRPC name resolver provider for {@link PeerTarget} addresses, registered while any node of
+ * this process runs. Nodes of one cluster share their addresses, as a lookup does not say which
+ * node asks. Thread-safe.
+ */
+final class PeerResolverProvider extends NameResolverProvider {
+  private static final PeerResolverProvider INSTANCE = new PeerResolverProvider();
+
+  /** Below that of DNS, so that addresses without a scheme go on meaning what they mean. */
+  private static final int PRIORITY = 1;
+
+  private record Source(UUID cluster, PeerAddresses addresses) {}
+
+  private final List<Source> sources = new CopyOnWriteArrayList<>();
+  private final Set<PeerResolver> resolvers = ConcurrentHashMap.newKeySet();
+
+  private PeerResolverProvider() {}
+
+  /** A node of this cluster says from now on where its peers are. */
+  static void register(UUID cluster, PeerAddresses addresses) {
+    synchronized (INSTANCE) {
+      Source source = new Source(cluster, addresses);
+      if (!INSTANCE.sources.contains(source)) {
+        if (INSTANCE.sources.isEmpty()) {
+          NameResolverRegistry.getDefaultRegistry().register(INSTANCE);
+        }
+        INSTANCE.sources.add(source);
+      }
+    }
+  }
+
+  /** That node is closed. */
+  static void unregister(PeerAddresses addresses) {
+    synchronized (INSTANCE) {
+      boolean known = INSTANCE.sources.removeIf(source -> source.addresses().equals(addresses));
+      if (known && INSTANCE.sources.isEmpty()) {
+        NameResolverRegistry.getDefaultRegistry().deregister(INSTANCE);
+      }
+    }
+  }
+
+  /** Some peer may be elsewhere now: open connections follow. Cheap when none is. */
+  static void refreshAll() {
+    INSTANCE.resolvers.forEach(PeerResolver::refreshIfMoved);
+  }
+
+  /** Where to look for a peer; none if nobody knows. */
+  List<HostPort> locate(PeerTarget target) {
+    Set<HostPort> now = new LinkedHashSet<>();
+    Set<HostPort> before = new LinkedHashSet<>();
+    for (Source source : sources) {
+      if (source.cluster().equals(target.cluster())) {
+        Location found = source.addresses().locate(target.nodeId(), target.incarnation());
+        (found.seen() ? now : before).addAll(found.addresses());
+      }
+    }
+    return new ArrayList<>(now.isEmpty() ? before : now);
+  }
+
+  void opened(PeerResolver resolver) {
+    resolvers.add(resolver);
+  }
+
+  void closed(PeerResolver resolver) {
+    resolvers.remove(resolver);
+  }
+
+  @Override
+  protected boolean isAvailable() {
+    return true;
+  }
+
+  @Override
+  protected int priority() {
+    return PRIORITY;
+  }
+
+  @Override
+  public String getDefaultScheme() {
+    return PeerTarget.SCHEME;
+  }
+
+  @Override
+  public NameResolver newNameResolver(URI uri, NameResolver.Args args) {
+    return new PeerResolver(this, PeerTarget.of(uri), args);
+  }
+}

@@ -1,0 +1,181 @@
+/*
+ * Copyright 2026 The Quorate Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.quorate.cluster.impl.consensus;
+
+import io.quorate.cluster.RaftRole;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.apache.ratis.proto.RaftProtos.CommitInfoProto;
+import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
+import org.apache.ratis.protocol.ClientId;
+import org.apache.ratis.protocol.Message;
+import org.apache.ratis.protocol.RaftClientAsynchronousProtocol;
+import org.apache.ratis.protocol.RaftClientReply;
+import org.apache.ratis.protocol.RaftClientRequest;
+import org.apache.ratis.protocol.RaftGroupId;
+import org.apache.ratis.protocol.RaftPeer;
+import org.apache.ratis.protocol.RaftPeerId;
+import org.apache.ratis.server.DivisionInfo;
+import org.apache.ratis.server.RaftConfiguration;
+import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.protocol.TermIndex;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * This node's Raft group: requests to it, and its state in our types. Exists once the node has
+ * formed a group or was added to one.
+ */
+record RatisGroup(UUID id, RaftServer.Division division, RatisAdmin admin) {
+  /** Submits a request to the local server; the future fails with {@link SubmitException}. */
+  CompletableFuture<RaftClientReply> request(
+      ClientId clientId, long callId, Message message, RaftClientRequest.Type type) {
+    RaftClientRequest request =
+        RaftClientRequest.newBuilder()
+            .setClientId(clientId)
+            .setServerId(division.getId())
+            .setGroupId(RaftGroupId.valueOf(id))
+            .setCallId(callId)
+            .setMessage(message)
+            .setType(type)
+            .build();
+    try {
+      // The division itself: the server's method adds a hop between threads.
+      return ((RaftClientAsynchronousProtocol) division)
+          .submitClientRequestAsync(request)
+          .handle(RatisGroup::requireSuccess);
+    } catch (IOException | RuntimeException e) {
+      return CompletableFuture.failedFuture(SubmitFailures.of(e));
+    }
+  }
+
+  static RaftClientReply requireSuccess(
+      @Nullable RaftClientReply reply, @Nullable Throwable failure) {
+    if (failure != null) {
+      throw SubmitFailures.of(failure);
+    }
+    if (reply == null || !reply.isSuccess()) {
+      throw SubmitFailures.of(reply == null ? null : reply.getException());
+    }
+    return reply;
+  }
+
+  /**
+   * The role, term, leader and peers at this moment.
+   *
+   * @param applied what the consumer has applied: the engine calls a leader ready when it has given
+   *     the entries to it
+   */
+  RaftView view(LogPosition applied) {
+    DivisionInfo info = division.getInfo();
+    RaftConfiguration configuration = division.getRaftConf();
+    List<Peer> peers = new ArrayList<>();
+    addPeers(peers, configuration, RaftPeerRole.FOLLOWER);
+    addPeers(peers, configuration, RaftPeerRole.LISTENER);
+    boolean self = peers.stream().anyMatch(peer -> peer.id().equals(division.getId().toString()));
+    RaftPeerId leaderId = info.getLeaderId();
+    Optional<Peer> leader =
+        leaderId == null
+            ? Optional.empty()
+            : peers.stream().filter(peer -> peer.id().equals(leaderId.toString())).findFirst();
+    return new RaftView(
+        Optional.of(id),
+        self && info.isAlive() ? role(info.getCurrentRole()) : RaftRole.NONE,
+        info.getCurrentTerm(),
+        leader,
+        info.isLeaderReady() && applied.term() >= info.getCurrentTerm(),
+        division.getRaftLog().getLastCommittedIndex(),
+        List.copyOf(peers));
+  }
+
+  private static void addPeers(
+      List<Peer> peers, RaftConfiguration configuration, RaftPeerRole role) {
+    for (RaftPeer each : configuration.getAllPeers(role)) {
+      Peer peer = Peer.of(each.getId().toString(), role == RaftPeerRole.FOLLOWER);
+      // A listener that becomes a voter is both for a while.
+      if (peers.stream().noneMatch(known -> known.id().equals(peer.id()))) {
+        peers.add(peer);
+      }
+    }
+  }
+
+  /** The engine has no role while a group is being opened. */
+  private static RaftRole role(@Nullable RaftPeerRole role) {
+    if (role == null) {
+      return RaftRole.NONE;
+    }
+    return switch (role) {
+      case LEADER -> RaftRole.LEADER;
+      case CANDIDATE -> RaftRole.CANDIDATE;
+      case LISTENER -> RaftRole.LISTENER;
+      default -> RaftRole.FOLLOWER;
+    };
+  }
+
+  /** Whoever is configured, with vote and without. */
+  List<RaftPeerId> peers() {
+    RaftConfiguration configuration = division.getRaftConf();
+    return Stream.of(RaftPeerRole.FOLLOWER, RaftPeerRole.LISTENER)
+        .flatMap(role -> configuration.getAllPeers(role).stream())
+        .map(RaftPeer::getId)
+        .distinct()
+        .toList();
+  }
+
+  /** Whether a peer is in the latest configuration of this node's log. */
+  boolean isConfigured(RaftPeerId peer) {
+    RaftConfiguration configuration = division.getRaftConf();
+    return Stream.of(RaftPeerRole.FOLLOWER, RaftPeerRole.LISTENER)
+        .flatMap(role -> configuration.getCurrentPeers(role).stream())
+        .anyMatch(configured -> configured.getId().equals(peer));
+  }
+
+  /** As {@link Consensus#committedOn}. */
+  OptionalLong committedOn(Peer peer) {
+    return division.getCommitInfos().stream()
+        .filter(info -> info.getServer().getId().toStringUtf8().equals(peer.id()))
+        .mapToLong(CommitInfoProto::getCommitIndex)
+        .findFirst();
+  }
+
+  /** As {@link Consensus#mostUpToDate}. */
+  Optional<String> mostUpToDate(Predicate<Peer> eligible) {
+    return division.getCommitInfos().stream()
+        .filter(info -> isAnotherVoter(RaftPeerId.valueOf(info.getServer().getId())))
+        .filter(info -> eligible.test(peerOf(info)))
+        .max(Comparator.comparingLong(CommitInfoProto::getCommitIndex))
+        .map(info -> peerOf(info).nodeId());
+  }
+
+  private boolean isAnotherVoter(RaftPeerId peer) {
+    return !peer.equals(division.getId())
+        && division.getRaftConf().getPeer(peer, RaftPeerRole.FOLLOWER) != null;
+  }
+
+  private static Peer peerOf(CommitInfoProto info) {
+    return Peer.of(info.getServer().getId().toStringUtf8(), true);
+  }
+
+  /** The end of this node's log. */
+  LogPosition lastEntry() {
+    TermIndex last = division.getRaftLog().getLastEntryTermIndex();
+    return last == null ? LogPosition.NONE : new LogPosition(last.getTerm(), last.getIndex());
+  }
+
+  /**
+   * Purges the log directly, and not by the engine's own request for a snapshot, which does nothing
+   * when a newer one than it expects is there already.
+   */
+  CompletableFuture<Long> purgeUpTo(long index) {
+    return division.getRaftLog().purge(index).thenApply(purged -> index);
+  }
+}

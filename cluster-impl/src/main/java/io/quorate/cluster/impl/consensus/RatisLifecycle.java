@@ -1,0 +1,296 @@
+/*
+ * Copyright 2026 The Quorate Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.quorate.cluster.impl.consensus;
+
+import io.quorate.cluster.ClusterStartException;
+import io.quorate.cluster.impl.security.Tls;
+import io.quorate.cluster.impl.threads.Threads;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.BooleanSupplier;
+import org.apache.ratis.conf.Parameters;
+import org.apache.ratis.conf.RaftProperties;
+import org.apache.ratis.grpc.GrpcConfigKeys;
+import org.apache.ratis.protocol.ClientId;
+import org.apache.ratis.protocol.GroupManagementRequest;
+import org.apache.ratis.protocol.RaftClientReply;
+import org.apache.ratis.protocol.RaftGroup;
+import org.apache.ratis.protocol.RaftGroupId;
+import org.apache.ratis.protocol.RaftPeerId;
+import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.statemachine.StateMachine;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Starts, reopens, halts and closes this node's Ratis server, and tracks the one Raft group that it
+ * is in. Thread-safe.
+ */
+final class RatisLifecycle {
+  private static final Logger LOG = LoggerFactory.getLogger(RatisLifecycle.class);
+
+  private final ConsensusSettings settings;
+  private final PeerAddresses addresses;
+  private final LogConsumer consumer;
+  private final ConsensusListener listener;
+  private final ClientId clientId;
+  private final RaftPeerId peerId;
+  private final RaftProperties properties;
+  private final Parameters parameters;
+  private final PeerCalls calls;
+  private final ExecutorService blocking;
+
+  /** A virtual thread would keep others from its processor for as long as it writes. */
+  private final ExecutorService snapshotThread;
+
+  private final SnapshotStore snapshots;
+  private final AtomicReference<@Nullable RatisGroup> group = new AtomicReference<>();
+
+  /** The only cluster that this node may be in; set when it is first added to one. */
+  private final AtomicReference<@Nullable UUID> claimedCluster;
+
+  /** Held while the server is reopened or closed. */
+  private final ReentrantLock serverLock = new ReentrantLock();
+
+  private volatile RatisServer engine;
+  private volatile boolean started;
+  private volatile boolean halted;
+  private volatile boolean closed;
+
+  /** Prepares; nothing is opened before {@link #start()}. */
+  RatisLifecycle(
+      ConsensusSettings settings,
+      RaftPeerId peerId,
+      ClientId clientId,
+      PeerAddresses addresses,
+      LogConsumer consumer,
+      ConsensusListener listener,
+      Threads threads,
+      ExecutorService blocking,
+      Optional<Tls> tls) {
+    this.settings = settings;
+    this.claimedCluster = new AtomicReference<>(settings.clusterId().orElse(null));
+    this.addresses = addresses;
+    this.consumer = consumer;
+    this.listener = listener;
+    this.peerId = peerId;
+    this.clientId = clientId;
+    this.properties = RatisProperties.of(settings);
+    this.parameters = PeerSecurity.parameters(peerId, tls);
+    this.calls = new PeerCalls(clientId, properties, parameters);
+    this.blocking = blocking;
+    this.snapshotThread = threads.single("snapshot");
+    this.snapshots = new SnapshotStore(settings.nodeId());
+    this.engine = open();
+  }
+
+  private RatisServer open() {
+    try {
+      return new RatisServer(
+          settings, peerId, properties, parameters, listener, this::stateMachine);
+    } catch (IOException e) {
+      throw StartFailures.of(settings, e);
+    }
+  }
+
+  void start() {
+    try {
+      StartFailures.checkAddress(settings.bind());
+      startServer(server());
+    } catch (IOException | RuntimeException e) {
+      close();
+      throw StartFailures.of(settings, e);
+    }
+  }
+
+  /** Starts the server with the group that is on disk, if any. */
+  private void startServer(RaftServer server) throws IOException {
+    for (RaftGroupId id : server.getGroupIds()) {
+      PeerResolverProvider.register(id.getUuid(), addresses);
+    }
+    started = true;
+    server.start();
+    for (RaftGroupId id : server.getGroupIds()) {
+      adopt(id);
+    }
+  }
+
+  private StateMachine stateMachine(RaftGroupId id, BooleanSupplier ending) {
+    // Leaders of two clusters may bring in the same new node at the same moment.
+    if (!claimedCluster.compareAndSet(null, id.getUuid())
+        && !id.getUuid().equals(claimedCluster.get())) {
+      throw new IllegalStateException(
+          settings.nodeId()
+              + " belongs to cluster "
+              + claimedCluster.get()
+              + " and cannot also be in "
+              + id.getUuid());
+    }
+    if (started) {
+      PeerResolverProvider.register(id.getUuid(), addresses);
+    }
+    return new RatisStateMachine(consumer, listener, snapshots, clientId, ending);
+  }
+
+  void form(UUID clusterId, List<Peer> voters) {
+    RaftGroup formed = new InitialConfiguration(clusterId, voters).group();
+    try {
+      // Not formatted: an attempt that failed may have left an empty directory.
+      RaftClientReply reply =
+          server()
+              .groupManagement(
+                  GroupManagementRequest.newAdd(
+                      clientId, peerId, calls.nextCallId(), formed, false));
+      if (!reply.isSuccess()) {
+        throw new IOException(String.valueOf(reply.getException()), reply.getException());
+      }
+      adopt(formed.getGroupId());
+    } catch (IOException e) {
+      throw new ClusterStartException("The cluster could not be formed: " + e.getMessage(), e);
+    }
+  }
+
+  private synchronized void adopt(RaftGroupId id) throws IOException {
+    if (group.get() == null) {
+      RaftServer.Division division = server().getDivision(id);
+      // A listener runs before it has got the configuration that it is in.
+      if (!division.getInfo().getLifeCycleState().isRunning()
+          || division.getRaftConf().getCurrentPeers().isEmpty()) {
+        return;
+      }
+      group.set(
+          new RatisGroup(
+              id.getUuid(),
+              division,
+              new RatisAdmin(server(), division, clientId, calls, addresses, blocking)));
+      listener.groupAdded(id.getUuid());
+      listener.changed();
+    }
+  }
+
+  /** This node's group, including one that a leader has added since the last call. */
+  @Nullable RatisGroup findGroup() {
+    RatisGroup known = group.get();
+    if (known == null && !closed) {
+      for (RaftGroupId id : server().getGroupIds()) {
+        try {
+          adopt(id);
+        } catch (IOException e) {
+          LOG.debug("{}: group {} is not ready yet", settings.nodeId(), id, e);
+        }
+      }
+      known = group.get();
+    }
+    return known;
+  }
+
+  /** The group as last found; unlike {@link #findGroup}, takes no lock and notifies no listener. */
+  @Nullable RatisGroup knownGroup() {
+    return group.get();
+  }
+
+  boolean isClosed() {
+    return closed;
+  }
+
+  PeerCalls calls() {
+    return calls;
+  }
+
+  RatisThreadGroup threads() {
+    return engine.threads();
+  }
+
+  /** The current server; {@link #standBy} replaces it. */
+  RaftServer server() {
+    return engine.server();
+  }
+
+  int port() {
+    return server().getServerRpc().getInetSocketAddress().getPort();
+  }
+
+  /** Writes a snapshot on the snapshot thread; completes with its index. */
+  CompletableFuture<Long> takeSnapshot(Duration limit) {
+    return CompletableFuture.supplyAsync(() -> writeSnapshot(limit), snapshotThread);
+  }
+
+  private long writeSnapshot(Duration limit) {
+    try (SnapshotImage image = consumer.capture(limit)) {
+      return snapshots.write(image);
+    } catch (IOException e) {
+      throw new CompletionException(e);
+    }
+  }
+
+  void halt() {
+    blocking.execute(
+        () -> {
+          serverLock.lock();
+          try {
+            halted = true;
+            engine.close();
+          } finally {
+            serverLock.unlock();
+          }
+        });
+  }
+
+  CompletableFuture<Void> standBy(Duration limit) {
+    return CompletableFuture.runAsync(() -> reopen(limit), blocking);
+  }
+
+  /**
+   * The engine ends first: a leader may have added this node again, and what is applied after the
+   * snapshot would be applied twice.
+   */
+  private void reopen(Duration limit) {
+    serverLock.lock();
+    try {
+      if (closed || halted) {
+        return;
+      }
+      GrpcConfigKeys.Server.setPort(properties, port());
+      engine.close();
+      long unused = takeSnapshot(limit).join();
+      group.set(null);
+      engine = open();
+      startServer(server());
+    } catch (IOException e) {
+      throw StartFailures.of(settings, e);
+    } finally {
+      serverLock.unlock();
+    }
+  }
+
+  void close() {
+    if (closed) {
+      return;
+    }
+    closed = true;
+    started = false;
+    serverLock.lock();
+    try {
+      engine.close();
+    } finally {
+      serverLock.unlock();
+    }
+    try {
+      calls.close();
+    } catch (IOException e) {
+      LOG.warn("{}: connections did not close cleanly", settings.nodeId(), e);
+    }
+    PeerResolverProvider.unregister(addresses);
+  }
+}

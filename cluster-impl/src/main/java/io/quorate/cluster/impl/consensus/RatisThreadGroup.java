@@ -1,0 +1,61 @@
+/*
+ * Copyright 2026 The Quorate Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.quorate.cluster.impl.consensus;
+
+import java.util.Arrays;
+import java.util.Objects;
+import java.util.function.BooleanSupplier;
+import org.apache.ratis.server.RaftServer;
+
+/**
+ * Reports a failure when an error ends one of the Ratis threads for roles and for applying, whose
+ * names begin with the server's id. Ratis does not notice that: it would seem to run, and do
+ * nothing.
+ */
+final class RatisThreadGroup extends ThreadGroup {
+  private final ConsensusListener listener;
+  private final BooleanSupplier closing;
+  private long idleTerm = -1;
+
+  RatisThreadGroup(String name, ConsensusListener listener, BooleanSupplier closing) {
+    super(name);
+    this.listener = listener;
+    this.closing = closing;
+  }
+
+  @Override
+  public void uncaughtException(Thread thread, Throwable error) {
+    if (!thread.getName().startsWith(getName())) {
+      super.uncaughtException(thread, error); // a library's, which has found itself here
+    } else if (!closing.getAsBoolean()) {
+      listener.failed("the engine's thread " + thread.getName() + " has ended: " + error, error);
+    }
+  }
+
+  /**
+   * For one thread to do now and then. After an exception the engine (3.3.0, {@code
+   * LeaderElection.runImpl}) ends an election and leaves the server a candidate, which asks nobody
+   * and has no timeout.
+   */
+  void checkElection(RaftServer.Division division) {
+    long term = division.getInfo().getCurrentTerm();
+    boolean runs = division.getInfo().isAlive(); // not so once it is removed
+    if (!runs || !division.getInfo().isCandidate() || isElecting()) {
+      idleTerm = -1;
+    } else if (idleTerm != term) {
+      idleTerm = term; // it may begin at this moment
+    } else if (!closing.getAsBoolean()) {
+      listener.failed("the engine has given up the election of term " + term, null);
+    }
+  }
+
+  private boolean isElecting() {
+    Thread[] threads = new Thread[2 * activeCount() + 10];
+    int count = enumerate(threads);
+    return Arrays.stream(threads, 0, count)
+        .filter(Objects::nonNull)
+        .anyMatch(thread -> thread.getName().contains("LeaderElection"));
+  }
+}

@@ -1,0 +1,71 @@
+/*
+ * Copyright 2026 The Quorate Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.quorate.cluster.impl.consensus;
+
+import java.lang.reflect.Field;
+import java.util.List;
+import java.util.Timer;
+import java.util.TimerTask;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.ThreadFactory;
+import java.util.concurrent.TimeUnit;
+import org.apache.ratis.util.MemoizedSupplier;
+import org.apache.ratis.util.TimeoutTimer;
+
+/**
+ * A timer whose thread ends a second after its last task. The engine (3.3.0, {@code TimeoutTimer})
+ * has eight static timers that never end, and would keep the class loader of an undeployed
+ * application. They cannot be cancelled when a node closes: all users of the engine share them.
+ */
+final class RatisTimer extends Timer {
+  static final String NAME = "ratis-timer";
+
+  private final ScheduledThreadPoolExecutor scheduler;
+
+  RatisTimer() {
+    super(NAME, true);
+    super.cancel();
+    ThreadFactory threads =
+        Thread.ofPlatform()
+            .name(NAME)
+            .daemon()
+            .group(Thread.currentThread().getThreadGroup())
+            .inheritInheritableThreadLocals(false)
+            .factory();
+    scheduler =
+        new ScheduledThreadPoolExecutor(
+            1,
+            task -> {
+              Thread thread = threads.newThread(task);
+              thread.setContextClassLoader(RatisTimer.class.getClassLoader());
+              return thread;
+            });
+    scheduler.setKeepAliveTime(1, TimeUnit.SECONDS);
+    scheduler.allowCoreThreadTimeOut(true);
+  }
+
+  /** Takes the place of the engine's timers; calling again does nothing. */
+  static void install() {
+    try {
+      Field timers = TimeoutTimer.class.getDeclaredField("timers");
+      Field value = MemoizedSupplier.class.getSuperclass().getDeclaredField("value");
+      timers.setAccessible(true);
+      value.setAccessible(true);
+      for (Object supplier : (List<?>) timers.get(TimeoutTimer.getInstance())) {
+        if (!(value.get(supplier) instanceof RatisTimer)) {
+          value.set(supplier, new RatisTimer());
+        }
+      }
+    } catch (ReflectiveOperationException e) {
+      throw new IllegalStateException("this version of the engine is not known", e);
+    }
+  }
+
+  /** The only method that the engine calls. */
+  @Override
+  public void schedule(TimerTask task, long delay) {
+    scheduler.schedule(task, delay, TimeUnit.MILLISECONDS);
+  }
+}

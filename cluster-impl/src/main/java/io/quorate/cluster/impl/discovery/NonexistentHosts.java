@@ -1,0 +1,20 @@
+/*
+ * Copyright 2026 The Quorate Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.quorate.cluster.impl.discovery;
+
+import java.util.Collection;
+import java.util.Set;
+
+/**
+ * Distinguishes hosts that do not exist from hosts whose lookup failed; the system's resolver
+ * reports both alike. One thread at a time.
+ */
+interface NonexistentHosts {
+  /** Says of no host that it does not exist. */
+  NonexistentHosts UNKNOWN = hosts -> Set.of();
+
+  /** Those of these hosts that certainly have no address now; waits for the answer. */
+  Set<String> absent(Collection<String> hosts);
+}

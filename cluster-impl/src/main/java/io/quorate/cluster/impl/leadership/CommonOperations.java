@@ -1,0 +1,56 @@
+/*
+ * Copyright 2026 The Quorate Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.quorate.cluster.impl.leadership;
+
+import io.quorate.cluster.impl.consensus.Peer;
+import io.quorate.cluster.impl.consensus.RaftView;
+import io.quorate.cluster.impl.handlers.HandlerRegistry;
+import io.quorate.cluster.impl.handlers.shapes.OperationShape;
+import io.quorate.cluster.impl.membership.Membership;
+import io.quorate.cluster.impl.membership.NodeInfo;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+
+/**
+ * Which replicated operations the configured nodes know.
+ *
+ * @param labels those that this node and all others that are seen know
+ * @param shapes what these look like, where all agree
+ * @param complete whether all configured nodes are seen
+ */
+public record CommonOperations(
+    SortedSet<String> labels, SortedMap<String, OperationShape> shapes, boolean complete) {
+  /** As seen from this node. */
+  public static CommonOperations of(
+      RaftView view, HandlerRegistry handlers, Membership membership) {
+    SortedMap<String, Integer> alike = announced(handlers);
+    SortedSet<String> labels = handlers.replicatedOperations();
+    String self = membership.self().nodeId();
+    boolean complete = true;
+    for (Peer peer : view.peers()) {
+      if (!peer.nodeId().equals(self)) {
+        Optional<NodeInfo> seen = membership.member(peer.nodeId(), peer.incarnation());
+        complete &= seen.isPresent();
+        seen.ifPresent(
+            info -> {
+              labels.retainAll(info.operations().keySet());
+              alike.entrySet().retainAll(info.operations().entrySet());
+            });
+      }
+    }
+    SortedMap<String, OperationShape> shapes = new TreeMap<>(handlers.shapes());
+    shapes.keySet().retainAll(alike.keySet());
+    return new CommonOperations(labels, shapes, complete);
+  }
+
+  /** What a node tells of its operations: their names, each with the digest of its shape. */
+  public static SortedMap<String, Integer> announced(HandlerRegistry handlers) {
+    SortedMap<String, Integer> announced = new TreeMap<>();
+    handlers.shapes().forEach((operation, shape) -> announced.put(operation, shape.digest()));
+    return announced;
+  }
+}

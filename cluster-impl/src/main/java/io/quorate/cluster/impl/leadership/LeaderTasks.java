@@ -1,0 +1,197 @@
+/*
+ * Copyright 2026 The Quorate Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.quorate.cluster.impl.leadership;
+
+import io.quorate.cluster.impl.consensus.Peer;
+import io.quorate.cluster.impl.consensus.RaftView;
+import io.quorate.cluster.impl.handlers.HandlerRegistry;
+import io.quorate.cluster.impl.handlers.shapes.OperationShape;
+import io.quorate.cluster.impl.membership.Membership;
+import io.quorate.cluster.impl.membership.NodeInfo;
+import io.quorate.cluster.impl.state.MemberRecord;
+import io.quorate.cluster.impl.state.SystemCommand;
+import io.quorate.cluster.impl.state.Tables;
+import io.quorate.cluster.impl.writes.Batcher;
+import io.quorate.cluster.spi.LogCode;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.LongSupplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The periodic tasks of a leader: raises the feature level and the epoch, enables the operations
+ * that all configured nodes know, and keeps the member table current. Confined to the scheduler's
+ * thread.
+ */
+public final class LeaderTasks {
+  private static final Logger LOG = LoggerFactory.getLogger(LeaderTasks.class);
+  private static final int ENOUGH_TEXT = 256 << 10;
+
+  private final HandlerRegistry handlers;
+  private final Membership membership;
+  private final Tables tables;
+  private final Batcher batcher;
+  private final LongSupplier ownEpoch;
+  private Set<String> staleMembers = Set.of();
+  private Set<String> disputed = Set.of();
+  private CompletableFuture<?> busy = CompletableFuture.completedFuture(null);
+
+  public LeaderTasks(
+      HandlerRegistry handlers,
+      Membership membership,
+      Tables tables,
+      Batcher batcher,
+      LongSupplier ownEpoch) {
+    this.handlers = handlers;
+    this.membership = membership;
+    this.tables = tables;
+    this.batcher = batcher;
+    this.ownEpoch = ownEpoch;
+  }
+
+  /**
+   * Sees to what is due.
+   *
+   * @param caughtUp whether this node has applied what was committed before it started: only then
+   *     it knows whether it reads the log
+   */
+  public void tick(RaftView view, boolean caughtUp) {
+    if (!view.leaderReady() || !busy.isDone()) {
+      return;
+    }
+    int level = commonFeatureLevel(view);
+    if (level > tables.featureLevel()) {
+      LOG.debug("{}: raising the feature level to {}", membership.self().nodeId(), level);
+      busy = batcher.submitSystem(new SystemCommand.RaiseFeatureLevel(level));
+      return;
+    }
+    CommonOperations common = CommonOperations.of(view, handlers, membership);
+    boolean shapes = tables.featureLevel() >= Tables.SHAPES_LEVEL;
+    if (shapes && caughtUp && common.complete() && replicateShapes(common)) {
+      return;
+    }
+    SortedSet<String> more = common.labels();
+    more.removeAll(tables.operations().enabled());
+    if (shapes) {
+      more.retainAll(tables.shapes().shapes().keySet());
+    }
+    if (common.complete() && !more.isEmpty()) {
+      LOG.debug("{}: enabling {}", membership.self().nodeId(), more);
+      busy = batcher.submitSystem(new SystemCommand.EnableOperations(more));
+      return;
+    }
+    long epoch = ownEpoch.getAsLong();
+    if (epoch > tables.epoch() && tables.featureLevel() >= Tables.EPOCH_LEVEL) {
+      LOG.debug("{}: raising the epoch to {}", membership.self().nodeId(), epoch);
+      busy = batcher.submitSystem(new SystemCommand.RaiseEpoch(epoch));
+      return;
+    }
+    if (removeStaleMember(view)) {
+      return;
+    }
+    view.peers().stream()
+        .flatMap(peer -> seen(peer).stream())
+        .map(LeaderTasks::record)
+        .filter(record -> !tables.members().member(record.nodeId()).equals(Optional.of(record)))
+        .findFirst()
+        .ifPresent(record -> busy = batcher.submitSystem(new SystemCommand.PutMember(record)));
+  }
+
+  /** New operations come with theirs; those of old ones may have got something optional. */
+  private boolean replicateShapes(CommonOperations common) {
+    SortedMap<String, OperationShape> known = tables.shapes().shapes();
+    SortedMap<String, OperationShape> more = new TreeMap<>(common.shapes());
+    more.entrySet().removeAll(known.entrySet());
+    if (more.isEmpty()) {
+      SortedSet<String> unknown = new TreeSet<>(common.labels());
+      unknown.removeAll(known.keySet());
+      warnOfMismatch(unknown);
+      return false;
+    }
+    SortedMap<String, OperationShape> now = firstOf(more);
+    LOG.debug("{}: noting the payloads of {}", membership.self().nodeId(), now.keySet());
+    busy = batcher.submitSystem(new SystemCommand.PutShapes(now));
+    return true;
+  }
+
+  /** As many as an entry should hold; the next look takes more. */
+  private static SortedMap<String, OperationShape> firstOf(
+      SortedMap<String, OperationShape> shapes) {
+    int length = 0;
+    for (Map.Entry<String, OperationShape> shape : shapes.entrySet()) {
+      if (length > ENOUGH_TEXT) {
+        return shapes.headMap(shape.getKey());
+      }
+      length += shape.getValue().text().length();
+    }
+    return shapes;
+  }
+
+  private void warnOfMismatch(SortedSet<String> nowDisputed) {
+    if (!nowDisputed.isEmpty() && !nowDisputed.equals(disputed)) {
+      LOG.warn(
+          "{}: {} nodes have different payloads or replies for {}; start all with the same"
+              + " handlers",
+          membership.self().nodeId(),
+          LogCode.HANDLERS_DIFFER,
+          nowDisputed);
+    }
+    disputed = nowDisputed;
+  }
+
+  /**
+   * After a restore or a recovery there are records of nodes that are configured no longer. Looks
+   * twice: a node that is just being joined may be on record before this view shows it.
+   */
+  private boolean removeStaleMember(RaftView view) {
+    Set<String> now = new TreeSet<>(tables.members().ids());
+    view.peers().forEach(peer -> now.remove(peer.nodeId()));
+    Optional<String> stale = now.stream().filter(staleMembers::contains).findFirst();
+    staleMembers = now;
+    stale.ifPresent(
+        id -> {
+          LOG.debug("{}: {} is not configured any more", membership.self().nodeId(), id);
+          busy = batcher.submitSystem(new SystemCommand.RemoveMember(id));
+        });
+    return stale.isPresent();
+  }
+
+  /** A configured node as it is seen; this node itself, too. */
+  private Optional<NodeInfo> seen(Peer peer) {
+    return membership
+        .member(peer.nodeId(), peer.incarnation())
+        .filter(info -> !info.raftAddress().isEmpty());
+  }
+
+  private static MemberRecord record(NodeInfo info) {
+    return new MemberRecord(
+        info.nodeId(), info.incarnation(), info.raftAddress(), info.managementAddress());
+  }
+
+  /** What all configured nodes understand; nothing while one of them is not seen. */
+  private int commonFeatureLevel(RaftView view) {
+    int level = Tables.MAX_FEATURE_LEVEL;
+    String self = membership.self().nodeId();
+    for (Peer peer : view.peers()) {
+      if (!peer.nodeId().equals(self)) {
+        level =
+            Math.min(
+                level,
+                membership
+                    .member(peer.nodeId(), peer.incarnation())
+                    .map(NodeInfo::maxFeatureLevel)
+                    .orElse(0));
+      }
+    }
+    return level;
+  }
+}

@@ -1,0 +1,116 @@
+/*
+ * Copyright 2026 The Quorate Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.quorate.cluster.impl.leadership;
+
+import io.quorate.cluster.ClusterException.Code;
+import io.quorate.cluster.NotCommittedException;
+import io.quorate.cluster.impl.events.EventBus;
+import io.quorate.cluster.impl.reconfiguration.VoterAdmission;
+import io.quorate.cluster.impl.rpc.Route;
+import io.quorate.cluster.impl.state.ReplicatedState;
+import io.quorate.cluster.impl.writes.Barriers;
+import io.quorate.cluster.impl.writes.Completions;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Decides when a node is ready for the first time: it has applied what was committed when it found
+ * a leader, and it votes if it is meant to.
+ *
+ * <p>In a new cluster it also waits until some operation is enabled, so that the first call is not
+ * refused. It does not wait for an operation that other nodes lack, or a rolling upgrade would
+ * never get past its first node.
+ */
+public final class Readiness {
+  private static final Logger LOG = LoggerFactory.getLogger(EventBus.LOG_NAME);
+
+  private final String nodeId;
+  private final ReplicatedState state;
+  private final Barriers barriers;
+  private final VoterAdmission admission;
+  private final Supplier<CommonOperations> common;
+  private final Completions completions;
+  private final CompletableFuture<Void> ready = new CompletableFuture<>();
+  private final Runnable requestTick;
+  private volatile Route catchingUpBy = new Route.Nowhere();
+  private volatile boolean caughtUp;
+
+  public Readiness(
+      String nodeId,
+      ReplicatedState state,
+      Barriers barriers,
+      VoterAdmission admission,
+      Supplier<CommonOperations> common,
+      Completions completions,
+      Runnable requestTick) {
+    this.nodeId = nodeId;
+    this.state = state;
+    this.barriers = barriers;
+    this.admission = admission;
+    this.common = common;
+    this.completions = completions;
+    this.requestTick = requestTick;
+  }
+
+  /** Completes when this node is ready. */
+  public CompletionStage<Void> ready() {
+    return ready.minimalCompletionStage();
+  }
+
+  /** Fails those who still wait. */
+  public void close() {
+    ready.completeExceptionally(
+        NotCommittedException.of(Code.CLOSED, "the node was closed before it was ready"));
+  }
+
+  /** Whether it has applied what was committed when it found a leader. */
+  public boolean hasCaughtUp() {
+    return caughtUp;
+  }
+
+  /** Takes the next step, if there is one; on the scheduler's thread. */
+  public void tick(Route route) {
+    if (ready.isDone()) {
+      return;
+    }
+    if (caughtUp) {
+      if (hasOperations() && admission.awaits().isEmpty()) {
+        completions.add(
+            () -> {
+              if (ready.complete(null)) {
+                LOG.info("{}: ready, this node takes part", nodeId);
+              }
+            });
+      }
+      return;
+    }
+    if (route instanceof Route.Nowhere || route.equals(catchingUpBy)) {
+      return;
+    }
+    catchingUpBy = route;
+    barriers
+        .barrier()
+        .whenComplete(
+            (index, failure) -> {
+              if (failure == null) {
+                state.whenApplied(index, this::applied);
+              } else {
+                catchingUpBy = new Route.Nowhere();
+              }
+            });
+  }
+
+  private void applied() {
+    caughtUp = true;
+    requestTick.run();
+  }
+
+  private boolean hasOperations() {
+    return !state.tables().operations().enabled().isEmpty() || common.get().labels().isEmpty();
+  }
+}

@@ -1,0 +1,54 @@
+/*
+ * Copyright 2026 The Quorate Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.quorate.cluster.impl.management;
+
+import java.io.IOException;
+import java.io.OutputStream;
+import java.util.Map;
+import java.util.concurrent.Semaphore;
+
+/**
+ * Streams a backup to a client. A client that stops reading for too long is disconnected; its
+ * archive then lacks the end and is recognisably incomplete.
+ */
+final class BackupDownload implements StreamedAnswer {
+  private final BackupSource.Captured captured;
+  private final Semaphore permit;
+
+  /** Gives the permit back when it is closed. */
+  BackupDownload(BackupSource.Captured captured, Semaphore permit) {
+    this.captured = captured;
+    this.permit = permit;
+  }
+
+  @Override
+  public String contentType() {
+    return "application/octet-stream";
+  }
+
+  @Override
+  public Map<String, String> headers() {
+    return Map.of("Content-Disposition", "attachment; filename=\"" + captured.name() + "\"");
+  }
+
+  @Override
+  public boolean isBounded() {
+    return true;
+  }
+
+  @Override
+  public void send(OutputStream out) throws IOException {
+    captured.writeTo(out);
+  }
+
+  @Override
+  public void close() {
+    try {
+      captured.close();
+    } finally {
+      permit.release();
+    }
+  }
+}

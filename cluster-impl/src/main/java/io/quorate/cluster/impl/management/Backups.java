@@ -1,0 +1,163 @@
+/*
+ * Copyright 2026 The Quorate Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.quorate.cluster.impl.management;
+
+import io.quorate.cluster.ClusterConfig;
+import io.quorate.cluster.ClusterException.Code;
+import io.quorate.cluster.ConfigKeys;
+import io.quorate.cluster.NotCommittedException;
+import io.quorate.cluster.impl.consensus.Consensus;
+import io.quorate.cluster.impl.consensus.RaftView;
+import io.quorate.cluster.impl.format.BackupHeader;
+import io.quorate.cluster.impl.format.ProductVersion;
+import io.quorate.cluster.impl.state.BackupImage;
+import io.quorate.cluster.impl.state.HaltSwitch;
+import io.quorate.cluster.impl.state.ReplicatedState;
+import io.quorate.cluster.impl.storage.NodeIdentity;
+import io.quorate.cluster.impl.threads.Threads;
+import io.quorate.cluster.impl.writes.Barriers;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.time.Clock;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.ExecutorService;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Takes the state of a running node out, for an archive. Safe for use from any thread. */
+public final class Backups implements BackupSource {
+  private static final Logger LOG = LoggerFactory.getLogger(Backups.class);
+
+  private final ClusterConfig config;
+  private final NodeIdentity identity;
+  private final Consensus consensus;
+  private final ReplicatedState state;
+  private final HaltSwitch halt;
+  private final Barriers barriers;
+  private final Clock clock;
+  private final String nodeId;
+  private final ExecutorService blocking;
+
+  public Backups(
+      ClusterConfig config,
+      NodeIdentity identity,
+      Consensus consensus,
+      ReplicatedState state,
+      HaltSwitch halt,
+      Barriers barriers,
+      Threads threads,
+      Clock clock) {
+    this.config = config;
+    this.identity = identity;
+    this.consensus = consensus;
+    this.state = state;
+    this.halt = halt;
+    this.barriers = barriers;
+    this.clock = clock;
+    this.nodeId = config.get(ConfigKeys.NODE_ID);
+    this.blocking = threads.virtual("backup");
+  }
+
+  @Override
+  public CompletableFuture<Captured> capture(boolean current) {
+    RaftView view = consensus.view();
+    if (halt.isHalted()) {
+      return refused(Code.HALTED, nodeId + " is halted: " + halt.reason().orElse(""));
+    }
+    if (view.clusterId().isEmpty()) {
+      return refused(Code.NOT_CONFIGURED, nodeId + " is not in the configuration and has no state");
+    }
+    UUID cluster = view.clusterId().get();
+    CompletableFuture<Captured> made = new CompletableFuture<>();
+    (current ? upToDate() : CompletableFuture.<Void>completedFuture(null))
+        .thenAcceptAsync(ready -> completeOrClose(captureNow(cluster), made), blocking)
+        .whenComplete(
+            (done, failure) -> {
+              if (failure != null) {
+                made.completeExceptionally(failure);
+              }
+            });
+    return made;
+  }
+
+  /** Who asked may have given up meanwhile. */
+  private static void completeOrClose(Captured captured, CompletableFuture<Captured> asked) {
+    if (!asked.complete(captured)) {
+      captured.close();
+    }
+  }
+
+  private static <T> CompletableFuture<T> refused(Code code, String message) {
+    return CompletableFuture.failedFuture(NotCommittedException.of(code, message));
+  }
+
+  /** Completes when whatever was acknowledged before this call is applied here. */
+  private CompletableFuture<Void> upToDate() {
+    CompletableFuture<Void> applied = new CompletableFuture<>();
+    barriers
+        .barrier()
+        .whenComplete(
+            (index, failure) -> {
+              if (failure == null) {
+                state.whenApplied(index, () -> applied.complete(null));
+              } else {
+                applied.completeExceptionally(
+                    NotCommittedException.of(
+                        Code.NO_LEADER,
+                        "no leader could say what is committed ("
+                            + failure.getMessage()
+                            + "); ask for what this node has (--local), which may be less"));
+              }
+            });
+    return applied;
+  }
+
+  private Captured captureNow(UUID cluster) {
+    BackupImage image;
+    try {
+      image = state.captureForBackup();
+    } catch (IOException e) {
+      throw new CompletionException(e);
+    }
+    BackupHeader header =
+        new BackupHeader(
+            config.get(ConfigKeys.CLUSTER_NAME),
+            cluster,
+            Math.max(image.epoch(), identity.node().epoch()),
+            image.position().index(),
+            image.position().term(),
+            image.featureLevel(),
+            Instant.now(clock).truncatedTo(ChronoUnit.MILLIS),
+            nodeId,
+            ProductVersion.get());
+    LOG.info("{}: state at index {} is taken out as a backup", nodeId, header.index());
+    return new Image(header, image);
+  }
+
+  private record Image(BackupHeader header, BackupImage image) implements Captured {
+    @Override
+    public String name() {
+      return header.clusterName() + "-" + header.index() + ".backup";
+    }
+
+    @Override
+    public void writeTo(OutputStream out) throws IOException {
+      image.writeTo(header, out);
+    }
+
+    @Override
+    public void close() {
+      try {
+        image.close();
+      } catch (IOException e) {
+        LOG.warn("Files of a backup are left in the spool directory", e);
+      }
+    }
+  }
+}

@@ -1,0 +1,82 @@
+/*
+ * Copyright 2026 The Quorate Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.quorate.cluster.impl.management;
+
+import io.quorate.cluster.ClusterException;
+import io.quorate.cluster.ClusterException.Code;
+import java.time.Duration;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.BiFunction;
+
+/** Waits for a stage on the calling thread, without starting the JVM's shared timer thread. */
+final class Blocking {
+  /** The bound passed. */
+  static final class TimedOut extends Exception {
+    private static final long serialVersionUID = 1L;
+  }
+
+  /** The waiting thread was interrupted, which is how closing ends requests. */
+  static final class Stopped extends Exception {
+    private static final long serialVersionUID = 1L;
+  }
+
+  /** What the node may take on top of a call's own deadline to report how it ended. */
+  private static final Duration GRACE = Duration.ofSeconds(2);
+
+  private Blocking() {}
+
+  /**
+   * The stage's result; its failure is thrown as it is. Gives the stage up when it does not wait.
+   */
+  static <T> T await(CompletionStage<T> stage, Duration bound) throws TimedOut, Stopped {
+    CompletableFuture<T> future = stage.toCompletableFuture();
+    try {
+      return future.get(bound.toNanos(), TimeUnit.NANOSECONDS);
+    } catch (TimeoutException e) {
+      future.cancel(false);
+      throw new TimedOut();
+    } catch (InterruptedException e) {
+      future.cancel(false);
+      Thread.currentThread().interrupt();
+      throw new Stopped();
+    } catch (CancellationException e) {
+      throw new Stopped();
+    } catch (ExecutionException e) {
+      throw unwrap(e);
+    }
+  }
+
+  private static RuntimeException unwrap(Throwable failure) {
+    Throwable cause = failure;
+    while ((cause instanceof ExecutionException || cause instanceof CompletionException)
+        && cause.getCause() != null) {
+      cause = cause.getCause();
+    }
+    if (cause instanceof Error error) {
+      throw error;
+    }
+    return cause instanceof RuntimeException runtime ? runtime : new CompletionException(cause);
+  }
+
+  /** The node ends calls at their deadline; the bound here only holds if it does not. */
+  static <T> T await(
+      CompletionStage<T> stage,
+      Duration timeout,
+      BiFunction<Code, String, ? extends ClusterException> unfinished) {
+    try {
+      return await(stage, timeout.plus(GRACE));
+    } catch (TimedOut e) {
+      throw unfinished.apply(Code.TIMEOUT, "no outcome after " + timeout);
+    } catch (Stopped e) {
+      throw unfinished.apply(Code.CLOSED, "the node closed while the call was under way");
+    }
+  }
+}

@@ -1,0 +1,138 @@
+/*
+ * Copyright 2026 The Quorate Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.quorate.cluster.impl.management;
+
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.Semaphore;
+import java.util.function.Supplier;
+import java.util.regex.Pattern;
+
+/** Validates a request, runs its route and turns failures into JSON. */
+public final class HttpRouter {
+  private static final Pattern CHARSET =
+      Pattern.compile(";\\s*charset\\s*=\\s*\"?([^\\s\";]*)", Pattern.CASE_INSENSITIVE);
+  private static final Set<String> UTF_8 = caseless("utf-8", "utf8", "us-ascii");
+
+  private final Routes routes;
+  private final ErrorMapper errors;
+  private final Json json;
+  private final Semaphore waiting;
+  private final RequestAuthorizer authorizer;
+
+  /** Requests that wait for something share the given permits. */
+  public HttpRouter(
+      ManagementService service,
+      Json json,
+      EventStreams streams,
+      Semaphore waiting,
+      RequestAuthorizer authorizer) {
+    this.authorizer = authorizer;
+    this.routes = new Routes(service, json, streams);
+    this.errors = new ErrorMapper(service.nodeId());
+    this.json = json;
+    this.waiting = waiting;
+  }
+
+  /** Answers any request, also one that cannot be translated; only a lost client is thrown. */
+  public Answer handle(Supplier<Request> source) {
+    String path = "";
+    try {
+      Request request = source.get();
+      path = request.path();
+      HttpRoute route = check(request);
+      return authorizer.around(
+          request,
+          route,
+          () -> route.waits() ? bounded(route, request) : route.handler().apply(request));
+    } catch (ConnectionLost e) {
+      throw e;
+    } catch (RuntimeException e) {
+      return failed(path, errors.of(e));
+    }
+  }
+
+  private HttpRoute check(Request request) {
+    HttpRoute route =
+        routes
+            .find(request.path())
+            .orElseThrow(
+                () -> Problem.of(404, "NOT_FOUND", "there is no such path; GET / lists them"));
+    if (!route.answers(request.method())) {
+      throw Problem.of(405, "METHOD_NOT_ALLOWED", route.path() + " answers only " + route.allow())
+          .withHeader("Allow", route.allow());
+    }
+    if (route.method().equals("POST")) {
+      checkOrigin(request);
+      checkCharset(request);
+    }
+    return route;
+  }
+
+  /** A page of another site must not be able to make a browser change the cluster. */
+  private static void checkOrigin(Request request) {
+    String host = request.header("host").orElse("");
+    request
+        .header("origin")
+        .filter(origin -> !origin.equals("http://" + host) && !origin.equals("https://" + host))
+        .ifPresent(
+            origin -> {
+              throw Problem.of(
+                  403,
+                  "FORBIDDEN_ORIGIN",
+                  "requests from pages of " + shown(origin) + " are refused");
+            });
+  }
+
+  /** Tools send JSON under any type, or none; only its encoding matters. */
+  private static void checkCharset(Request request) {
+    request
+        .header("content-type")
+        .map(CHARSET::matcher)
+        .filter(charset -> charset.find() && !UTF_8.contains(charset.group(1)))
+        .ifPresent(
+            charset -> {
+              throw Problem.of(
+                  415,
+                  "UNSUPPORTED_MEDIA_TYPE",
+                  "header Content-Type: charset " + shown(charset.group(1)) + "; send UTF-8");
+            });
+  }
+
+  private static Set<String> caseless(String... names) {
+    Set<String> set = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
+    set.addAll(List.of(names));
+    return set;
+  }
+
+  private static String shown(String header) {
+    return header.length() <= 80 ? header : header.substring(0, 80) + "…";
+  }
+
+  private Answer bounded(HttpRoute route, Request request) {
+    if (!waiting.tryAcquire()) {
+      throw Problem.of(503, "BUSY", "too many management requests are waiting on this node")
+          .withHeader("Retry-After", "1");
+    }
+    try {
+      return route.handler().apply(request);
+    } finally {
+      waiting.release();
+    }
+  }
+
+  /** The answer to a request that failed; joining and leaving always say whether they did. */
+  public Reply failed(String path, Problem problem) {
+    Map<String, Object> body = new LinkedHashMap<>();
+    if (path.equals("/join") || path.equals("/leave")) {
+      body.put("accepted", false);
+    }
+    body.putAll(problem.body());
+    return new Reply(problem.status(), Reply.JSON, problem.headers(), json.write(body));
+  }
+}

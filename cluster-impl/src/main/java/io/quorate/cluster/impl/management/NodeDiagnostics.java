@@ -1,0 +1,100 @@
+/*
+ * Copyright 2026 The Quorate Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.quorate.cluster.impl.management;
+
+import io.quorate.cluster.ClusterConfig;
+import io.quorate.cluster.ConfigKeys;
+import io.quorate.cluster.StatusDetails;
+import io.quorate.cluster.impl.consensus.Consensus;
+import io.quorate.cluster.impl.consensus.Peer;
+import io.quorate.cluster.impl.consensus.RaftView;
+import io.quorate.cluster.impl.format.ProductVersion;
+import io.quorate.cluster.impl.security.Tls;
+import io.quorate.cluster.impl.state.HaltSwitch;
+import io.quorate.cluster.impl.state.ReplicatedState;
+import io.quorate.cluster.impl.state.Tables;
+import io.quorate.cluster.impl.storage.DiskWatch;
+import java.time.Clock;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.OptionalLong;
+import java.util.UUID;
+import java.util.function.Supplier;
+
+/** Local facts about this node, for {@code clusterctl doctor} and {@link StatusDetails}. */
+public final class NodeDiagnostics implements Supplier<Map<String, Object>> {
+  private final String nodeId;
+  private final ClusterConfig config;
+  private final Consensus consensus;
+  private final ReplicatedState state;
+  private final HaltSwitch halt;
+  private final DiskWatch disk;
+  private final StatusReport report;
+  private final Optional<Tls> tls;
+  private final Clock clock;
+
+  public NodeDiagnostics(
+      String nodeId,
+      ClusterConfig config,
+      Consensus consensus,
+      ReplicatedState state,
+      HaltSwitch halt,
+      DiskWatch disk,
+      StatusReport report,
+      Optional<Tls> tls,
+      Clock clock) {
+    this.nodeId = nodeId;
+    this.config = config;
+    this.consensus = consensus;
+    this.state = state;
+    this.halt = halt;
+    this.disk = disk;
+    this.report = report;
+    this.tls = tls;
+    this.clock = clock;
+  }
+
+  @Override
+  public Map<String, Object> get() {
+    RaftView view = consensus.view();
+    Map<String, Object> facts = new LinkedHashMap<>();
+    facts.put("nodeId", nodeId);
+    facts.put("timeMs", clock.millis());
+    facts.put("version", ProductVersion.get());
+    facts.put("featureLevel", state.tables().featureLevel());
+    facts.put("maxFeatureLevel", Tables.MAX_FEATURE_LEVEL);
+    facts.put("clusterId", view.clusterId().map(UUID::toString).orElse(""));
+    facts.put("configured", view.clusterId().isPresent());
+    facts.put("leaderId", view.leader().map(Peer::nodeId).orElse(""));
+    facts.put("term", view.term());
+    facts.put("commitIndex", view.commitIndex());
+    facts.put("appliedIndex", state.applied().index());
+    facts.put("diskFreeBytes", disk.freeBytes());
+    facts.put("diskMinBytes", config.get(ConfigKeys.RAFT_FREE_SPACE_MIN));
+    facts.put("haltReason", halt.reason().orElse(""));
+    facts.put("warnings", report.ownWarnings());
+    tls.ifPresent(tls -> facts.put("tls", Map.of("expiresInSeconds", tls.validFor().toSeconds())));
+    return facts;
+  }
+
+  /** The facts that the API offers beside the status. */
+  public StatusDetails details() {
+    long free = disk.freeBytes();
+    return new Details(
+        Optional.of(ProductVersion.get()),
+        OptionalInt.of(state.tables().featureLevel()),
+        OptionalInt.of(Tables.MAX_FEATURE_LEVEL),
+        free == DiskWatch.UNKNOWN ? OptionalLong.empty() : OptionalLong.of(free));
+  }
+
+  private record Details(
+      Optional<String> version,
+      OptionalInt featureLevel,
+      OptionalInt maxFeatureLevel,
+      OptionalLong diskFreeBytes)
+      implements StatusDetails {}
+}

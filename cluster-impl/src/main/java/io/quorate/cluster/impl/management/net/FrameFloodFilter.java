@@ -1,0 +1,53 @@
+/*
+ * Copyright 2026 The Quorate Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.quorate.cluster.impl.management.net;
+
+import org.apache.ratis.thirdparty.io.netty.channel.ChannelHandlerContext;
+import org.apache.ratis.thirdparty.io.netty.channel.ChannelInboundHandlerAdapter;
+import org.apache.ratis.thirdparty.io.netty.handler.codec.http2.Http2Connection;
+import org.apache.ratis.thirdparty.io.netty.handler.codec.http2.Http2DataFrame;
+import org.apache.ratis.thirdparty.io.netty.handler.codec.http2.Http2UnknownFrame;
+import org.apache.ratis.thirdparty.io.netty.util.ReferenceCountUtil;
+
+/**
+ * Bounds the memory that frames take on streams that nobody reads. Flow control does not: it
+ * ignores frames of unknown types, and one window holds very many tiny data frames. Tiny frames
+ * that are read do not count, as many clients send a whole call in one.
+ */
+final class FrameFloodFilter extends ChannelInboundHandlerAdapter {
+  private static final int TINY_FRAME_BYTES = 64;
+
+  private static final int MAX_TINY_FRAMES = 10_000;
+
+  private final Http2Connection connection;
+
+  /** At most so many have not been read. */
+  private int tinyFrames;
+
+  FrameFloodFilter(Http2Connection connection) {
+    this.connection = connection;
+  }
+
+  @Override
+  public void channelRead(ChannelHandlerContext context, Object frame) {
+    if (frame instanceof Http2UnknownFrame) {
+      ReferenceCountUtil.release(frame);
+      return;
+    }
+    if (frame instanceof Http2DataFrame data && data.content().readableBytes() < TINY_FRAME_BYTES) {
+      tinyFrames = Math.min(tinyFrames + 1, unreadBytes());
+      if (tinyFrames > MAX_TINY_FRAMES) {
+        ReferenceCountUtil.release(frame);
+        context.channel().close();
+        return;
+      }
+    }
+    context.fireChannelRead(frame);
+  }
+
+  private int unreadBytes() {
+    return connection.local().flowController().unconsumedBytes(connection.connectionStream());
+  }
+}

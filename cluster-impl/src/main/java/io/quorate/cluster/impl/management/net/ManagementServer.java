@@ -1,0 +1,113 @@
+/*
+ * Copyright 2026 The Quorate Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.quorate.cluster.impl.management.net;
+
+import io.quorate.cluster.ClusterConfig;
+import io.quorate.cluster.ClusterException.Code;
+import io.quorate.cluster.ConfigKeys;
+import io.quorate.cluster.HostPort;
+import io.quorate.cluster.NotCommittedException;
+import io.quorate.cluster.impl.management.Json;
+import io.quorate.cluster.impl.management.ManagementService;
+import io.quorate.cluster.impl.management.ManagementSettings;
+import io.quorate.cluster.impl.membership.AdvertisedAddresses;
+import io.quorate.cluster.impl.security.Access;
+import io.quorate.cluster.impl.security.Tls;
+import io.quorate.cluster.impl.threads.Threads;
+import java.util.Optional;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/** The management port of a node, if it has one. */
+public final class ManagementServer implements AutoCloseable {
+  private final ClusterConfig config;
+  private final Function<ManagementSettings, ManagementService> service;
+  private final Json json;
+  private final Threads threads;
+  private final Optional<Tls> tls;
+  private final Access access;
+  private @Nullable HttpManagement http;
+  private boolean listens;
+  private boolean closed;
+
+  public ManagementServer(
+      ClusterConfig config,
+      Function<ManagementSettings, ManagementService> service,
+      Json json,
+      Threads threads,
+      Optional<Tls> tls,
+      Access access) {
+    this.config = config;
+    this.service = service;
+    this.json = json;
+    this.threads = threads;
+    this.tls = tls;
+    this.access = access;
+  }
+
+  public void start() {
+    if (config.get(ConfigKeys.MANAGEMENT_ENABLED)) {
+      http().start();
+      listens = true;
+    }
+  }
+
+  /** Its gRPC services, for a server of the application's own. */
+  public HostedServices hosted() {
+    return http().hosted();
+  }
+
+  /** Made when it is first needed, which may be never where the port is not enabled. */
+  private synchronized HttpManagement http() {
+    if (closed) {
+      throw NotCommittedException.of(
+          Code.CLOSED, "node " + config.get(ConfigKeys.NODE_ID) + " is closed");
+    }
+    if (http == null) {
+      http = newHttp();
+    }
+    return http;
+  }
+
+  private HttpManagement newHttp() {
+    HostPort address = config.get(ConfigKeys.MANAGEMENT_ADDRESS);
+    ManagementSettings settings =
+        ManagementSettings.of(
+            address.host(),
+            address.port(),
+            config.get(ConfigKeys.MANAGEMENT_MAX_BODY),
+            config.get(ConfigKeys.WRITE_TIMEOUT));
+    return new HttpManagement(
+        settings,
+        service.apply(settings),
+        json,
+        threads,
+        tls,
+        access,
+        config.get(ConfigKeys.MANAGEMENT_ADVERTISED_ADDRESS).map(HostPort::host));
+  }
+
+  /** Where others reach it. */
+  public Optional<HostPort> advertised() {
+    if (!listens) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        new AdvertisedAddresses(config)
+            .of(
+                ConfigKeys.MANAGEMENT_ADDRESS,
+                ConfigKeys.MANAGEMENT_ADVERTISED_ADDRESS,
+                http().port()));
+  }
+
+  @Override
+  public synchronized void close() {
+    closed = true;
+    if (http != null) {
+      http.close();
+    }
+    json.close();
+  }
+}

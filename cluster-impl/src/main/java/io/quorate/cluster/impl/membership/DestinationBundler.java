@@ -1,0 +1,113 @@
+/*
+ * Copyright 2026 The Quorate Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.quorate.cluster.impl.membership;
+
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.ReadWriteLock;
+import java.util.concurrent.locks.ReentrantReadWriteLock;
+import java.util.function.Predicate;
+import org.jgroups.Address;
+import org.jgroups.Message;
+import org.jgroups.PhysicalAddress;
+import org.jgroups.View;
+import org.jgroups.protocols.PerDestinationBundler;
+
+/**
+ * A thread for each destination. With one for all, an address that does not answer holds up
+ * messages to everybody for as long as a connection may take, again and again: members that have
+ * such a seed then answer too late to be merged with.
+ *
+ * <p>The engine's own would begin a thread for a message that comes while it stops, or while its
+ * destination is forgotten, and nobody would end that thread.
+ */
+final class DestinationBundler extends PerDestinationBundler {
+  private static final int QUEUE = 1024;
+  private static final int SWEEP_SECONDS = 30;
+
+  /** Shared by those who send; alone are those who end threads. */
+  private final ReadWriteLock queuesLock = new ReentrantReadWriteLock();
+
+  private boolean stopped;
+  private Future<?> sweep = CompletableFuture.completedFuture(null);
+
+  DestinationBundler() {
+    useSingleSenderThread(false);
+    suppressLogTimeout(0); // absent seeds are no news
+    setCapacity(QUEUE);
+  }
+
+  @Override
+  public void start() {
+    exclusively(
+        () -> {
+          stopped = false;
+          super.start();
+          sweep =
+              transport
+                  .getTimer()
+                  .scheduleWithFixedDelay(
+                      this::forgetNonMembers, SWEEP_SECONDS, SWEEP_SECONDS, TimeUnit.SECONDS);
+        });
+  }
+
+  @Override
+  public void stop() {
+    exclusively(
+        () -> {
+          stopped = true;
+          sweep.cancel(false);
+          super.stop();
+        });
+  }
+
+  private void exclusively(Runnable change) {
+    queuesLock.writeLock().lock();
+    try {
+      change.run();
+    } finally {
+      queuesLock.writeLock().unlock();
+    }
+  }
+
+  /** Drops the message once this is stopped. */
+  @Override
+  public void send(Message message) throws Exception {
+    queuesLock.readLock().lock();
+    try {
+      if (!stopped) {
+        super.send(message);
+      }
+    } finally {
+      queuesLock.readLock().unlock();
+    }
+  }
+
+  @Override
+  protected void removeLeftMembers(List<Address> left) {
+    exclusively(() -> super.removeLeftMembers(left));
+  }
+
+  /** Forgets addresses that are no members too: seeds may change again and again. */
+  @Override
+  public void viewChange(View view) {
+    super.viewChange(view);
+    transport.getTimer().execute(() -> forget(PhysicalAddress.class::isInstance));
+  }
+
+  /** The engine repeats messages to members that have gone, long after it forgot their threads. */
+  void forgetNonMembers() {
+    List<Address> known = members;
+    if (known != null) {
+      forget(address -> !NULL.equals(address) && !known.contains(address));
+    }
+  }
+
+  private void forget(Predicate<Address> which) {
+    removeLeftMembers(dests.keySet().stream().filter(which).toList());
+  }
+}

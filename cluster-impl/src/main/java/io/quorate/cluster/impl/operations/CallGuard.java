@@ -1,0 +1,70 @@
+/*
+ * Copyright 2026 The Quorate Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.quorate.cluster.impl.operations;
+
+import io.quorate.cluster.ClusterException.Code;
+import io.quorate.cluster.NotCommittedException;
+import io.quorate.cluster.impl.format.OperationKey;
+import io.quorate.cluster.impl.handlers.HandlerRegistry;
+import io.quorate.cluster.impl.state.HaltSwitch;
+import io.quorate.cluster.impl.state.ReplicatedState;
+import io.quorate.cluster.impl.state.SystemCommand;
+import io.quorate.cluster.impl.storage.DiskWatch;
+import io.quorate.cluster.impl.topics.TopicCommand;
+import io.quorate.cluster.impl.writes.WriteRefusal;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+
+/**
+ * Refuses calls that this node cannot serve in its present condition. Safe for use from any thread.
+ */
+public final class CallGuard {
+  private final ReplicatedState state;
+  private final BooleanSupplier closed;
+  private final HaltSwitch halt;
+  private final DiskWatch disk;
+
+  public CallGuard(ReplicatedState state, BooleanSupplier closed, HaltSwitch halt, DiskWatch disk) {
+    this.state = state;
+    this.closed = closed;
+    this.halt = halt;
+    this.disk = disk;
+  }
+
+  /** Whether the caller is a replicated method, which would wait for itself. */
+  boolean isApplyThread() {
+    return state.isApplyThread();
+  }
+
+  void requireRunning() {
+    if (closed.getAsBoolean()) {
+      throw NotCommittedException.of(Code.CLOSED, "the node is closed");
+    }
+    if (halt.isHalted()) {
+      throw NotCommittedException.of(
+          Code.HALTED, "this node is halted: " + halt.reason().orElse(""));
+    }
+  }
+
+  void requireDiskSpace() {
+    Optional<WriteRefusal> full = disk.refusal();
+    if (full.isPresent()) {
+      throw NotCommittedException.of(full.get().code(), full.get().message());
+    }
+  }
+
+  /** Why a forwarded command must not enter the log, if it must not. */
+  public Optional<WriteRefusal> checkForwarded(OperationKey key) {
+    if (SystemCommand.isForTopics(key)) {
+      return key.operation().equals(TopicCommand.PUBLISH) ? disk.refusal() : Optional.empty();
+    }
+    if (!state.tables().operations().isEnabled(key)) {
+      return Optional.of(
+          new WriteRefusal(
+              Code.VERSION_MISMATCH, HandlerRegistry.label(key) + " is not enabled yet"));
+    }
+    return disk.refusal();
+  }
+}

@@ -1,0 +1,90 @@
+/*
+ * Copyright 2026 The Quorate Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.quorate.cluster.impl.operations;
+
+import io.quorate.cluster.ClusterException.Code;
+import io.quorate.cluster.NotCommittedException;
+import io.quorate.cluster.impl.handlers.BoundOperation;
+import io.quorate.cluster.impl.handlers.HandlerRegistry;
+import io.quorate.cluster.impl.state.Tables;
+import io.quorate.cluster.spi.OperationDefinition.Kind;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/** Finds the operation that a caller means, and says why it cannot be called. */
+public final class OperationLookup {
+  private final String nodeId;
+  private final HandlerRegistry handlers;
+  private final Tables tables;
+  private final BooleanSupplier caughtUp;
+
+  public OperationLookup(
+      String nodeId, HandlerRegistry handlers, Tables tables, BooleanSupplier caughtUp) {
+    this.nodeId = nodeId;
+    this.handlers = handlers;
+    this.tables = tables;
+    this.caughtUp = caughtUp;
+  }
+
+  /**
+   * The newest version that can be called, unless the caller names one. An object of the class that
+   * some versions take is for one of these: another would read its JSON as something else.
+   */
+  BoundOperation find(
+      String name, @Nullable Object payload, Optional<Integer> version, boolean read) {
+    List<BoundOperation> versions = handlers.names().versions(name, read);
+    Predicate<BoundOperation> meant =
+        version.isPresent()
+            ? operation -> operation.key().version() == version.get()
+            : versions.stream().anyMatch(operation -> operation.takes(payload))
+                ? operation -> operation.takes(payload)
+                : operation -> true;
+    Optional<BoundOperation> found =
+        versions.stream().filter(meant.and(operation -> read || isCallable(operation))).findFirst();
+    if (found.isPresent()) {
+      boolean isRead = found.get().definition().kind() == Kind.READ;
+      if (isRead != read) {
+        throw refused(
+            Code.UNKNOWN_OPERATION,
+            "operation \""
+                + name
+                + "\" is "
+                + (isRead ? "a read; use appRead" : "a write; use appWrite"));
+      }
+      return found.get();
+    }
+    if (versions.isEmpty()) {
+      throw refused(
+          Code.UNKNOWN_OPERATION, "no handler of " + nodeId + " offers operation \"" + name + "\"");
+    }
+    if (versions.stream().noneMatch(meant)) {
+      throw refused(
+          Code.VERSION_MISMATCH,
+          "operation \"" + name + "\" has no version " + version.orElseThrow());
+    }
+    if (!caughtUp.getAsBoolean()) {
+      throw refused(
+          Code.NO_LEADER, nodeId + " does not take part in the cluster yet; wait for ready()");
+    }
+    throw refused(
+        Code.VERSION_MISMATCH,
+        "operation \""
+            + name
+            + "\" is not enabled yet: some configured node does not know it, has other fields"
+            + " in it, or is not seen");
+  }
+
+  private boolean isCallable(BoundOperation operation) {
+    return operation.definition().kind() != Kind.WRITE
+        || tables.operations().isEnabled(operation.key());
+  }
+
+  private static NotCommittedException refused(Code code, String message) {
+    return NotCommittedException.of(code, message);
+  }
+}

@@ -1,0 +1,254 @@
+/*
+ * Copyright 2026 The Quorate Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.quorate.cluster.impl.operations;
+
+import io.quorate.cluster.CallOptions;
+import io.quorate.cluster.ClusterConfig;
+import io.quorate.cluster.ClusterException;
+import io.quorate.cluster.ClusterException.Code;
+import io.quorate.cluster.ConfigKeys;
+import io.quorate.cluster.HandlerException;
+import io.quorate.cluster.NotCommittedException;
+import io.quorate.cluster.OutcomeUnknownException;
+import io.quorate.cluster.ReadConsistency;
+import io.quorate.cluster.ReadResult;
+import io.quorate.cluster.impl.format.NamedPayload;
+import io.quorate.cluster.impl.format.OperationKey;
+import io.quorate.cluster.impl.format.Outcome;
+import io.quorate.cluster.impl.format.Utf8;
+import io.quorate.cluster.impl.handlers.BoundOperation;
+import io.quorate.cluster.impl.state.Tables;
+import io.quorate.cluster.impl.telemetry.NodeCounters;
+import io.quorate.cluster.impl.writes.WriteClient;
+import io.quorate.cluster.spi.OperationDefinition.Kind;
+import java.lang.reflect.Type;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+
+/** Calls of operations by the application: finds them, encodes, sends, and decodes the answer. */
+public final class Operations {
+  private static final int MAX_CALLER = 256;
+  private static final byte[] NOTHING = new byte[0];
+
+  private final CallGuard guard;
+  private final OperationLookup lookup;
+  private final Tables tables;
+  private final WriteClient writes;
+  private final Reads reads;
+  private final LeaderCalls leaderCalls;
+  private final NodeCounters counters;
+  private final Duration defaultTimeout;
+  private final long maxPayload;
+
+  public Operations(
+      ClusterConfig config,
+      CallGuard guard,
+      OperationLookup lookup,
+      Tables tables,
+      WriteClient writes,
+      Reads reads,
+      LeaderCalls leaderCalls,
+      NodeCounters counters) {
+    this.guard = guard;
+    this.lookup = lookup;
+    this.tables = tables;
+    this.writes = writes;
+    this.reads = reads;
+    this.leaderCalls = leaderCalls;
+    this.counters = counters;
+    this.defaultTimeout = config.get(ConfigKeys.WRITE_TIMEOUT);
+    this.maxPayload = config.get(ConfigKeys.WRITE_MAX_PAYLOAD);
+  }
+
+  public <R> CompletableFuture<R> write(
+      String name, @Nullable Object payload, Type result, CallOptions options) {
+    BoundOperation operation;
+    byte @Nullable [] bytes;
+    try {
+      operation = admit(name, payload, options, false);
+      bytes = encodeForCluster(name, operation, payload);
+    } catch (ClusterException e) {
+      return CompletableFuture.failedFuture(e);
+    }
+    Duration timeout = options.timeout().orElse(defaultTimeout);
+    if (operation.definition().kind() == Kind.LEADER) {
+      return leaderCalls
+          .call(operation, bytes, options.caller(), timeout)
+          .thenApply(outcome -> this.<R>decodeReply(operation, outcome, result));
+    }
+    OperationKey key = operation.key();
+    return new WriteFuture<R>(
+        writes.write(
+            bytes == null ? key.withNull() : key,
+            command(operation, bytes),
+            options.caller().orElse(null),
+            timeout),
+        applied -> {
+          reads.sawIndex(applied.index());
+          return decodeReply(operation, applied.outcome(), result);
+        },
+        counters);
+  }
+
+  private static byte[] command(BoundOperation operation, byte @Nullable [] payload) {
+    byte[] bytes = payload == null ? NOTHING : payload;
+    return operation.takesAnyName()
+        ? new NamedPayload(operation.operation(), bytes).encode()
+        : bytes;
+  }
+
+  @SuppressWarnings({"unchecked", "TypeParameterUnusedInFormals", "NullAway"})
+  // the caller says what the reply is; an operation without reply answers null
+  private <R> R decodeReply(BoundOperation operation, Outcome outcome, Type result) {
+    return switch (outcome) {
+      case Outcome.Success success -> {
+        try {
+          yield (R) operation.decodeReply(success.bytes(), result);
+        } catch (RuntimeException e) {
+          String done =
+              operation.definition().kind() == Kind.READ ? "" : "the operation was done, but ";
+          throw new HandlerException(e.getClass().getName(), done + e.getMessage());
+        }
+      }
+      case Outcome.NullReply none -> null;
+      case Outcome.HandlerError error -> throw new HandlerException(error.type(), error.message());
+      case Outcome.Refused refused ->
+          throw new OutcomeUnknownException(Code.LEADER_LOST, refused.detail());
+    };
+  }
+
+  public <R> CompletableFuture<ReadResult<R>> read(
+      String name,
+      @Nullable Object payload,
+      Type result,
+      ReadConsistency consistency,
+      CallOptions options) {
+    BoundOperation operation;
+    byte @Nullable [] bytes;
+    try {
+      operation = admit(name, payload, options, true);
+      bytes = encodeForCluster(name, operation, payload);
+    } catch (ClusterException e) {
+      return CompletableFuture.failedFuture(e);
+    }
+    return reads
+        .read(operation, bytes, consistency, options.timeout().orElse(defaultTimeout))
+        .thenApply(
+            read ->
+                new ReadResult<>(
+                    decodeReply(operation, read.value(), result), read.appliedIndex()));
+  }
+
+  /** The operation that the caller means, unless the call has to be refused. */
+  private BoundOperation admit(
+      String name, @Nullable Object payload, CallOptions options, boolean read) {
+    if (guard.isApplyThread()) {
+      throw refused(
+          Code.CALLED_FROM_APPLY,
+          "operation \""
+              + name
+              + "\" was called from a replicated method, where waiting for it would never end;"
+              + " change the handler's own state there, and call from outside");
+    }
+    guard.requireRunning();
+    BoundOperation operation = lookup.find(name, payload, options.version(), read);
+    if (operation.definition().kind() == Kind.WRITE) {
+      guard.requireDiskSpace();
+    }
+    options
+        .caller()
+        .ifPresent(
+            caller -> {
+              if (!Utf8.isWellFormed(caller)) {
+                throw refused(Code.BAD_PAYLOAD, "the caller's name has half of a surrogate pair");
+              }
+              if (caller.getBytes(StandardCharsets.UTF_8).length > MAX_CALLER) {
+                throw refused(Code.TOO_LARGE, "the caller's name has more than 256 bytes");
+              }
+            });
+    return operation;
+  }
+
+  /** The payload in a form that every configured node reads. */
+  private byte @Nullable [] encodeForCluster(
+      String name, BoundOperation operation, @Nullable Object payload) {
+    byte @Nullable [] bytes = encode(operation, payload);
+    if (bytes == null) {
+      boolean known = operation.definition().kind() == Kind.READ || tables.hasNulls();
+      return known ? null : NOTHING;
+    }
+    tables
+        .shapes()
+        .unseen(operation.key(), bytes)
+        .ifPresent(
+            unseen -> {
+              throw refused(
+                  Code.VERSION_MISMATCH,
+                  unseen
+                      + " of \""
+                      + name
+                      + "\" is not known to every configured node yet; leave it out until all are"
+                      + " upgraded");
+            });
+    return bytes;
+  }
+
+  private byte @Nullable [] encode(BoundOperation operation, @Nullable Object payload) {
+    if (payload instanceof String text && !Utf8.isWellFormed(text)) {
+      throw refused(
+          Code.BAD_PAYLOAD,
+          "the payload of \""
+              + operation.operation()
+              + "\" is a text with half of a surrogate pair");
+    }
+    byte @Nullable [] bytes;
+    try {
+      bytes = operation.encodePayload(payload);
+      if (operation.definition().kind() != Kind.READ
+          || payload == null
+          || payload instanceof byte[]
+          || payload instanceof String) {
+        // What cannot be decoded must not enter the log: applying it would halt every node.
+        Object decoded = operation.decodePayload(bytes);
+        if (operation.isMisfit(decoded)) {
+          throw new IllegalArgumentException(
+              "no " + operation.definition().payloadType().getTypeName());
+        }
+        if (operation.isMissing(decoded)) {
+          throw refused(
+              Code.BAD_PAYLOAD,
+              "the payload of \""
+                  + operation.operation()
+                  + "\" is missing; send a "
+                  + operation.definition().payloadType().getTypeName());
+        }
+      }
+    } catch (NotCommittedException e) {
+      throw e;
+    } catch (RuntimeException | StackOverflowError e) {
+      throw refused(
+          Code.BAD_PAYLOAD,
+          "the payload of \"" + operation.operation() + "\" is " + e.getMessage());
+    }
+    if (bytes != null && bytes.length > maxPayload) {
+      throw refused(
+          Code.TOO_LARGE,
+          "the payload of \""
+              + operation.operation()
+              + "\" has "
+              + bytes.length
+              + " bytes, quorate.write.max-payload-bytes = "
+              + maxPayload
+              + " are allowed");
+    }
+    return bytes;
+  }
+
+  private static NotCommittedException refused(Code code, String message) {
+    return NotCommittedException.of(code, message);
+  }
+}

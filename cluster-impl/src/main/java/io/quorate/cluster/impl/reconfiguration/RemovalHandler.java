@@ -1,0 +1,188 @@
+/*
+ * Copyright 2026 The Quorate Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.quorate.cluster.impl.reconfiguration;
+
+import io.quorate.cluster.ClusterException.Code;
+import io.quorate.cluster.ClusterStatus;
+import io.quorate.cluster.NodeRole;
+import io.quorate.cluster.impl.consensus.Consensus;
+import io.quorate.cluster.impl.consensus.Peer;
+import io.quorate.cluster.impl.consensus.RaftView;
+import io.quorate.cluster.impl.membership.Membership;
+import io.quorate.cluster.impl.reconfiguration.autopilot.AnnouncedRole;
+import io.quorate.cluster.impl.rpc.CurrentRoute;
+import io.quorate.cluster.impl.rpc.Route;
+import io.quorate.cluster.impl.state.HaltSwitch;
+import io.quorate.cluster.impl.state.ReplicatedState;
+import io.quorate.cluster.impl.writes.Batcher;
+import io.quorate.cluster.spi.LogCode;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * What becomes of this node once it was taken out of the configuration: it keeps its state, and a
+ * leader can add it again. Confined to the scheduler's thread, but for {@link #isRemoved}.
+ */
+public final class RemovalHandler {
+  private static final Logger LOG = LoggerFactory.getLogger(RemovalHandler.class);
+
+  /** Two seconds: a node may be added again right after it was removed. */
+  private static final int MAX_RECHECKS = 10;
+
+  private final String nodeId;
+  private final NodeRole role;
+  private final Consensus consensus;
+  private final Membership membership;
+  private final CurrentRoute route;
+  private final Batcher batcher;
+  private final HaltSwitch halt;
+  private final Consumer<Runnable> scheduler;
+  private final RemovalCheck check;
+  private volatile boolean removed;
+
+  /** Its log is open again. */
+  private boolean standsBy;
+
+  /** The engine has closed itself. */
+  private boolean stopped;
+
+  /**
+   * How often the log has said otherwise than the leader: who asks again hears of an addition
+   * since.
+   */
+  private int rechecks;
+
+  /** What this node announces in the configuration. */
+  private Set<String> roles = Set.of();
+
+  public RemovalHandler(
+      String nodeId,
+      NodeRole role,
+      Consensus consensus,
+      Membership membership,
+      CurrentRoute route,
+      Batcher batcher,
+      HaltSwitch halt,
+      Function<Peer, CompletableFuture<ClusterStatus>> peerStatus,
+      ScheduledExecutorService timer,
+      Consumer<Runnable> scheduler) {
+    this.nodeId = nodeId;
+    this.role = role;
+    this.consensus = consensus;
+    this.membership = membership;
+    this.route = route;
+    this.batcher = batcher;
+    this.halt = halt;
+    this.scheduler = scheduler;
+    this.check = new RemovalCheck(nodeId, consensus::view, peerStatus, timer, this::onConfirmed);
+  }
+
+  /** Whether the log has to be put aside when consensus is closed. */
+  public boolean isRemoved() {
+    return removed;
+  }
+
+  /** The leader says so, or anybody who can call. */
+  public void onRemovalNotice() {
+    if (!removed) {
+      rechecks = 0;
+      check.start();
+    }
+  }
+
+  /** The engine has closed itself, as other voters say that this node was removed. */
+  public void onEngineStopped() {
+    stopped = true;
+    if (standsBy) {
+      reopenLog(); // it was added, and removed once more
+    } else {
+      onRemovalNotice();
+    }
+  }
+
+  /** Whether the engine has stopped, and nobody confirms the reason. */
+  public boolean isStoppedUnexplained() {
+    return stopped && !removed && !check.isUnderWay();
+  }
+
+  private void onConfirmed() {
+    if (removed) {
+      return;
+    }
+    // Asked once: it may be added again at any moment.
+    boolean configured = consensus.isConfigured();
+    if (configured && rechecks < MAX_RECHECKS) {
+      rechecks++;
+      check.start();
+      return;
+    }
+    removed = true;
+    LOG.warn(
+        "{}: {} was removed from the configuration; it comes back by clusterctl join, or when it is"
+            + " restarted",
+        nodeId,
+        LogCode.REMOVED);
+    route.set(new Route.Nowhere());
+    batcher.failQueued(Code.NOT_CONFIGURED, nodeId + " was removed");
+    roles = membership.self().roles();
+    membership.update(info -> info.withRoles(AnnouncedRole.of(role).afterLeaving()));
+    if (configured) {
+      // It would stand for election.
+      halt.halt("this node was removed from the configuration; restart it", null);
+    } else if (!halt.isHalted()) {
+      reopenLog();
+    }
+  }
+
+  private void reopenLog() {
+    standsBy = false;
+    consensus
+        .standBy(ReplicatedState.UNLIMITED)
+        .whenComplete((done, failure) -> scheduler.accept(() -> onLogReopened(failure)));
+  }
+
+  private void onLogReopened(@Nullable Throwable failure) {
+    if (failure == null) {
+      standsBy = true;
+      stopped = false;
+    } else {
+      halt.halt(
+          "this node was removed from the configuration, and its log cannot be opened again: "
+              + root(failure).getMessage()
+              + "; restart it",
+          failure);
+    }
+  }
+
+  private static Throwable root(Throwable failure) {
+    return failure instanceof CompletionException && failure.getCause() != null
+        ? root(failure.getCause())
+        : failure;
+  }
+
+  /** What is to be believed of a view: none before the log is open again. */
+  public RaftView reconcile(RaftView view) {
+    if (!removed) {
+      return view;
+    }
+    if (!standsBy) {
+      return RaftView.NONE;
+    }
+    if (view.peer(nodeId).isPresent()) {
+      removed = false;
+      standsBy = false;
+      LOG.info("{}: is in the configuration again", nodeId);
+      membership.update(info -> info.withRoles(roles));
+    }
+    return view;
+  }
+}

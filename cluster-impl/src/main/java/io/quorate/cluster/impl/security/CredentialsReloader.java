@@ -1,0 +1,40 @@
+/*
+ * Copyright 2026 The Quorate Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.quorate.cluster.impl.security;
+
+import io.quorate.cluster.impl.threads.Threads;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Checks periodically whether the files with certificates or tokens have been replaced. */
+public record CredentialsReloader(String nodeId, Optional<Tls> tls, Access access) {
+  private static final Logger LOG = LoggerFactory.getLogger(CredentialsReloader.class);
+
+  /** Starts a thread for it, if the node has any such files. */
+  public void start(Threads threads, Duration interval) {
+    if (tls.isEmpty() && !access.requiresAuthentication()) {
+      return;
+    }
+    long nanos = interval.toNanos();
+    Future<?> unused =
+        threads
+            .scheduler("credentials")
+            .scheduleWithFixedDelay(this::refresh, nanos, nanos, TimeUnit.NANOSECONDS);
+  }
+
+  /** An unexpected failure must not end the schedule. */
+  private void refresh() {
+    try {
+      tls.ifPresent(Tls::refresh);
+      access.refresh();
+    } catch (RuntimeException e) {
+      LOG.warn("{}: certificates and tokens could not be looked at", nodeId, e);
+    }
+  }
+}

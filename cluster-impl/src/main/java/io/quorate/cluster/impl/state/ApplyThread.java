@@ -1,0 +1,121 @@
+/*
+ * Copyright 2026 The Quorate Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.quorate.cluster.impl.state;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The one thread that touches the replicated state. Methods may be called from any thread. */
+final class ApplyThread {
+  private static final Logger LOG = LoggerFactory.getLogger(ApplyThread.class);
+
+  private final ExecutorService executor;
+  private final HaltSwitch halt;
+  private volatile @Nullable Thread thread;
+  private volatile boolean stopped;
+
+  ApplyThread(ExecutorService executor, HaltSwitch halt) {
+    this.executor = executor;
+    this.halt = halt;
+  }
+
+  /** Queues a task; false if it is dropped, because the node is closed. */
+  boolean execute(Runnable task) {
+    try {
+      executor.execute(
+          () -> {
+            thread = Thread.currentThread();
+            task.run();
+          });
+      return true;
+    } catch (RejectedExecutionException e) {
+      LOG.debug("Dropped at close; whoever waits is told by its deadline or by the node", e);
+      return false;
+    }
+  }
+
+  boolean isCurrent() {
+    return Thread.currentThread() == thread;
+  }
+
+  /** Waits for the tasks that are queued now; false if the time ran out. */
+  boolean awaitIdle(Duration timeout) throws InterruptedException {
+    try {
+      executor.submit(() -> {}).get(timeout.toNanos(), TimeUnit.NANOSECONDS);
+      return true;
+    } catch (RejectedExecutionException | ExecutionException e) {
+      return true;
+    } catch (TimeoutException e) {
+      return false;
+    }
+  }
+
+  /** The state may be half changed: from now on it must be neither changed nor saved. */
+  void stop() {
+    stopped = true;
+  }
+
+  boolean isStopped() {
+    return stopped;
+  }
+
+  void interrupt() {
+    Thread running = thread;
+    if (running != null) {
+      running.interrupt();
+    }
+  }
+
+  /** Runs between entries and waits for it. */
+  <T> T call(Callable<T> task) throws IOException {
+    try {
+      return submit(task).get();
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new IOException("interrupted", e);
+    } catch (ExecutionException e) {
+      if (e.getCause() instanceof IOException failure) {
+        throw failure;
+      }
+      throw new IOException(String.valueOf(e.getCause()), e.getCause());
+    }
+  }
+
+  <T> CompletableFuture<T> submit(Callable<T> task) {
+    CompletableFuture<T> result = new CompletableFuture<>();
+    try {
+      executor.execute(
+          () -> {
+            if (stopped) {
+              // A method may have been interrupted in the midst of a change.
+              result.completeExceptionally(new IOException(stopReason()));
+              return;
+            }
+            try {
+              result.complete(task.call());
+            } catch (Throwable e) {
+              result.completeExceptionally(e);
+            }
+          });
+    } catch (RejectedExecutionException e) {
+      result.completeExceptionally(new IOException(stopReason(), e));
+    }
+    return result;
+  }
+
+  String stopReason() {
+    return halt.isHalted() ? "this node is halted" : "this node is closing";
+  }
+}

@@ -1,0 +1,61 @@
+/*
+ * Copyright 2026 The Quorate Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.quorate.cluster.impl.state;
+
+import io.quorate.cluster.impl.consensus.LogPosition;
+import io.quorate.cluster.impl.format.LogFrameReader;
+import io.quorate.cluster.impl.format.Outcome;
+import io.quorate.cluster.impl.handlers.HandlerRegistry;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Applies the product's own commands to its tables. Confined to the apply thread. */
+final class SystemCommandApplier {
+  private static final Logger LOG = LoggerFactory.getLogger(SystemCommandApplier.class);
+
+  private final String nodeId;
+  private final HandlerRegistry handlers;
+  private final Tables tables;
+
+  SystemCommandApplier(String nodeId, HandlerRegistry handlers, Tables tables) {
+    this.nodeId = nodeId;
+    this.handlers = handlers;
+    this.tables = tables;
+  }
+
+  /** Applies the command at which the reader stands. */
+  Outcome apply(LogPosition position, LogFrameReader frame) throws IOException {
+    SystemCommand command =
+        SystemCommand.decode(
+            frame.key(), frame.array(), frame.payloadOffset(), frame.payloadLength());
+    byte[] reply = new byte[0];
+    switch (command) {
+      case SystemCommand.OpenSession open -> {
+        long id = tables.sessions().open(open.nodeId(), open.timeoutMillis(), tables.logTime());
+        reply = ByteBuffer.allocate(Long.BYTES).putLong(id).array();
+      }
+      case SystemCommand.PutMember put -> tables.members().put(put.member());
+      case SystemCommand.RemoveMember remove -> {
+        tables.members().remove(remove.nodeId());
+        tables.topics().removeNode(remove.nodeId());
+      }
+      case SystemCommand.EnableOperations enable -> tables.enable(enable.labels(), handlers);
+      case SystemCommand.PutShapes put -> tables.putShapes(put.shapes(), handlers);
+      case SystemCommand.RaiseFeatureLevel raise -> tables.raiseFeatureLevel(raise.level());
+      case SystemCommand.RaiseEpoch raise -> tables.raiseEpoch(raise.epoch());
+      case SystemCommand.EntrySkipped skipped ->
+          LOG.warn(
+              "{}: entry {} was taken out of the log by an operator, and nothing is applied",
+              nodeId,
+              skipped.index());
+      case SystemCommand.ForTopics topics ->
+          reply =
+              tables.topics().apply(topics.command(), position.index(), tables.logTime()).encode();
+    }
+    return new Outcome.Success(reply);
+  }
+}

@@ -1,0 +1,62 @@
+/*
+ * Copyright 2026 The Quorate Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.quorate.cluster.impl.state.digests;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/**
+ * The digest comparisons in progress, by log index. A request can be forged, so indexes that are
+ * not applied yet have their own limit and never evict applied ones; the highest is dropped first.
+ * Not thread-safe.
+ */
+final class DigestComparisons {
+  private static final int LIMIT = 16;
+
+  private final TreeMap<Long, DigestComparison> waiting = new TreeMap<>();
+  private final TreeMap<Long, DigestComparison> applied = new TreeMap<>();
+
+  /** Opens one, unless it is open. */
+  void open(DigestQuestion question) {
+    long index = question.index();
+    if (find(index).isEmpty()) {
+      waiting.put(index, new DigestComparison(question));
+      if (waiting.size() > LIMIT) {
+        waiting.pollLastEntry();
+      }
+    }
+  }
+
+  Optional<DigestComparison> find(long index) {
+    DigestComparison found = applied.get(index);
+    return Optional.ofNullable(found == null ? waiting.get(index) : found);
+  }
+
+  /** Those that this node can answer from now on, having applied as much as this; each once. */
+  List<DigestComparison> due(long index) {
+    List<DigestComparison> due = new ArrayList<>();
+    while (!waiting.isEmpty() && waiting.firstKey() <= index) {
+      DigestComparison comparison = waiting.pollFirstEntry().getValue();
+      due.add(comparison);
+    }
+    return due;
+  }
+
+  /** Keeps one that this node has answered. */
+  void answered(DigestComparison comparison) {
+    applied.put(comparison.question().index(), comparison);
+    if (applied.size() > LIMIT) {
+      applied.pollFirstEntry();
+    }
+  }
+
+  /** Those that this node has answered. */
+  Collection<DigestComparison> answered() {
+    return List.copyOf(applied.values());
+  }
+}

@@ -1,0 +1,83 @@
+/*
+ * Copyright 2026 The Quorate Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.quorate.cluster.impl.storage;
+
+import io.quorate.cluster.impl.consensus.RaftView;
+import io.quorate.cluster.impl.format.DataDirectoryException;
+import io.quorate.cluster.impl.membership.Membership;
+import io.quorate.cluster.impl.state.Tables;
+import io.quorate.cluster.spi.LogCode;
+import java.util.UUID;
+import java.util.concurrent.atomic.AtomicReference;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Stores the cluster's id and epoch in {@code node.json}, and the shapes of the log beside it, and
+ * then announces the id to other members. A write that fails is tried again at the next tick. Safe
+ * for use from any thread.
+ */
+public final class ClusterIdRecorder {
+  private static final Logger LOG = LoggerFactory.getLogger(ClusterIdRecorder.class);
+
+  private final String nodeId;
+  private final NodeIdentity identity;
+  private final KnownShapes shapes;
+  private final Tables tables;
+  private final Membership membership;
+  private final AtomicReference<String> loggedProblem = new AtomicReference<>("");
+
+  public ClusterIdRecorder(
+      String nodeId,
+      NodeIdentity identity,
+      KnownShapes shapes,
+      Tables tables,
+      Membership membership) {
+    this.nodeId = nodeId;
+    this.identity = identity;
+    this.shapes = shapes;
+    this.tables = tables;
+    this.membership = membership;
+  }
+
+  /** The node is in this cluster; never throws. */
+  public void joined(UUID clusterId) {
+    store(clusterId, () -> identity.storeClusterId(clusterId));
+  }
+
+  public void tick(RaftView view) {
+    view.clusterId()
+        .ifPresent(
+            clusterId ->
+                store(
+                    clusterId,
+                    () -> {
+                      identity.storeClusterId(clusterId);
+                      identity.storeEpoch(tables.epoch());
+                      shapes.store(clusterId, tables.shapes().shapes());
+                    }));
+  }
+
+  private void store(UUID clusterId, Runnable write) {
+    try {
+      write.run();
+      loggedProblem.set("");
+    } catch (DataDirectoryException e) {
+      String problem = String.valueOf(e.getMessage());
+      if (!problem.equals(loggedProblem.getAndSet(problem))) {
+        LOG.warn(
+            "{}: {} is in cluster {} and cannot keep that durably, trying again: {}",
+            nodeId,
+            LogCode.STORAGE_FAILED,
+            clusterId,
+            problem);
+      }
+    }
+    if (clusterId.equals(identity.node().clusterUuid())
+        && !clusterId.equals(membership.self().clusterUuid())) {
+      membership.update(info -> info.withClusterUuid(clusterId));
+    }
+  }
+}

@@ -1,0 +1,58 @@
+/*
+ * Copyright 2026 The Quorate Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.quorate.cluster.impl.storage;
+
+import io.quorate.cluster.ClusterConfig;
+import io.quorate.cluster.ClusterStartException;
+import io.quorate.cluster.ConfigKeys;
+import io.quorate.cluster.impl.format.ShapeFile;
+import io.quorate.cluster.impl.handlers.HandlerRegistry;
+import io.quorate.cluster.impl.handlers.shapes.OperationShape;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Remembers from one start to the next what the commands in the log look like, so that a node whose
+ * handlers would read them as something else does not start. Confined to one thread.
+ */
+public final class KnownShapes {
+  private final Optional<ShapeFile> file;
+  private SortedMap<String, OperationShape> kept = new TreeMap<>();
+
+  public KnownShapes(ClusterConfig config) {
+    this.file = config.get(ConfigKeys.DATA_DIR).map(ShapeFile::new);
+  }
+
+  /** Refuses handlers that cannot read this cluster's log, before it is opened. */
+  public void check(@Nullable UUID cluster, HandlerRegistry handlers) {
+    if (cluster == null || file.isEmpty()) {
+      return;
+    }
+    Map<String, OperationShape> known = new TreeMap<>();
+    file.get()
+        .read(cluster)
+        .forEach((operation, text) -> known.put(operation, new OperationShape(text)));
+    handlers
+        .shapeProblem(known)
+        .ifPresent(
+            problem -> {
+              throw new ClusterStartException(problem, null);
+            });
+  }
+
+  /** Keeps what is replicated, where it has changed. */
+  void store(UUID cluster, SortedMap<String, OperationShape> replicated) {
+    if (file.isPresent() && !replicated.equals(kept)) {
+      SortedMap<String, String> texts = new TreeMap<>();
+      replicated.forEach((operation, shape) -> texts.put(operation, shape.text()));
+      file.get().write(cluster, texts);
+      kept = replicated;
+    }
+  }
+}

@@ -1,0 +1,203 @@
+/*
+ * Copyright 2026 The Quorate Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.quorate.cluster.impl.storage;
+
+import io.quorate.cluster.RaftRole;
+import io.quorate.cluster.impl.consensus.Consensus;
+import io.quorate.cluster.impl.consensus.Peer;
+import io.quorate.cluster.impl.consensus.RaftView;
+import io.quorate.cluster.impl.consensus.SlowCaptureException;
+import io.quorate.cluster.impl.state.HaltSwitch;
+import io.quorate.cluster.impl.state.ReplicatedState;
+import io.quorate.cluster.impl.telemetry.NodeCounters;
+import io.quorate.cluster.impl.threads.Futures;
+import io.quorate.cluster.spi.LogCode;
+import io.quorate.cluster.spi.NodeHealth;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.OptionalDouble;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.LongFunction;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Takes a snapshot when enough entries or bytes have been applied since the last. While a handler
+ * saves its state nothing is applied, and writes wait for the leader to apply them: so followers
+ * take their turns, and a leader that would need long lets another lead first.
+ */
+public final class SnapshotTrigger {
+  private static final Logger LOG = LoggerFactory.getLogger(SnapshotTrigger.class);
+  private static final double NANOS = 1e9;
+
+  /** How long writes may wait for a leader's snapshot. */
+  private static final Duration LEADERS_LIMIT = Duration.ofMillis(100);
+
+  /** The leader's turn, in parts of what is between two snapshots. */
+  private static final double LEADERS_TURN = 1.5;
+
+  /** From here on a leader saves however long it takes: the log has to end somewhere. */
+  private static final double LAST_TURN = 3;
+
+  private static final Duration PAUSE_AFTER_FAILURE = Duration.ofSeconds(30);
+
+  private final String nodeId;
+  private final Consensus consensus;
+  private final ReplicatedState state;
+  private final HaltSwitch halt;
+  private final NodeCounters counters;
+  private final LongFunction<CompletableFuture<String>> handOver;
+  private final long entries;
+  private final long bytes;
+  private CompletableFuture<?> running = CompletableFuture.completedFuture(null);
+  private long applied;
+  private volatile long index;
+  private volatile long takenNanos;
+  private volatile long failedNanos;
+  private volatile @Nullable String problem;
+
+  /**
+   * Triggers for one node.
+   *
+   * @param handOver lets a voter lead that has applied an entry
+   */
+  public SnapshotTrigger(
+      String nodeId,
+      Consensus consensus,
+      ReplicatedState state,
+      HaltSwitch halt,
+      NodeCounters counters,
+      LongFunction<CompletableFuture<String>> handOver,
+      long entries,
+      long bytes) {
+    this.nodeId = nodeId;
+    this.consensus = consensus;
+    this.state = state;
+    this.halt = halt;
+    this.counters = counters;
+    this.handOver = handOver;
+    this.entries = entries;
+    this.bytes = bytes;
+  }
+
+  /** Looks whether one is due; on the scheduler. */
+  public void tick() {
+    long before = applied;
+    applied = state.applied().index();
+    double due =
+        Math.max(
+            (double) state.entriesSinceSnapshot() / entries,
+            (double) state.bytesSinceSnapshot() / bytes);
+    // What has failed is due still, and so is what stands for commands of unknown shapes.
+    if (problem != null || state.tables().shapes().isAfterCommands()) {
+      due = Math.max(due, LEADERS_TURN);
+    }
+    if (due < 1 || !running.isDone() || halt.isHalted() || hasJustFailed()) {
+      return;
+    }
+    RaftView view = consensus.view();
+    if (due >= turn(view)) {
+      running =
+          view.role() == RaftRole.LEADER && turn(view) > 1 && due < LAST_TURN
+              ? asLeader(before)
+              : take();
+    }
+  }
+
+  private boolean hasJustFailed() {
+    return problem != null && System.nanoTime() - failedNanos < PAUSE_AFTER_FAILURE.toNanos();
+  }
+
+  /** When it is this node's turn: one after the other, and the leader last. */
+  private double turn(RaftView view) {
+    Optional<String> leader = view.leader().map(Peer::nodeId);
+    List<String> followers =
+        view.peers().stream()
+            .filter(Peer::voter)
+            .map(Peer::nodeId)
+            .filter(id -> !leader.equals(Optional.of(id)))
+            .sorted()
+            .toList();
+    if (followers.isEmpty()) {
+      return 1;
+    }
+    if (view.role() == RaftRole.LEADER) {
+      return LEADERS_TURN;
+    }
+    int place = Math.max(0, followers.indexOf(nodeId));
+    return 1 + (LEADERS_TURN - 1) * place / followers.size();
+  }
+
+  private CompletableFuture<?> asLeader(long before) {
+    return consensus
+        .snapshot(LEADERS_LIMIT)
+        .handle(
+            (taken, failure) -> {
+              if (failure != null && Futures.cause(failure) instanceof SlowCaptureException slow) {
+                LOG.debug("{}: {}, so leadership is transferred first", nodeId, slow.getMessage());
+                return handOver.apply(before).exceptionally(this::notHandedOver);
+              }
+              ended(taken, failure);
+              return CompletableFuture.completedFuture(null);
+            })
+        .thenCompose(done -> done);
+  }
+
+  private @Nullable String notHandedOver(Throwable failure) {
+    LOG.debug(
+        "{}: leadership was not transferred, the snapshot is taken later: {}",
+        nodeId,
+        failure.getMessage());
+    return null;
+  }
+
+  /** Takes one now, however long that takes. */
+  public CompletableFuture<Long> take() {
+    return consensus.snapshot(ReplicatedState.UNLIMITED).whenComplete(this::ended);
+  }
+
+  private void ended(@Nullable Long taken, @Nullable Throwable failure) {
+    if (failure == null && taken != null) {
+      index = taken;
+      takenNanos = System.nanoTime();
+      problem = null;
+      return;
+    }
+    String reason = String.valueOf(Futures.cause(Objects.requireNonNull(failure)).getMessage());
+    counters.snapshotFailed();
+    if (reason.equals(problem)) {
+      LOG.warn(
+          "{}: {} again no snapshot could be taken: {}", nodeId, LogCode.SNAPSHOT_FAILED, reason);
+    } else {
+      LOG.warn(
+          "{}: {} no snapshot could be taken, trying again later: {}",
+          nodeId,
+          LogCode.SNAPSHOT_FAILED,
+          reason);
+      LOG.debug("{}: the snapshot failed", nodeId, failure);
+    }
+    failedNanos = System.nanoTime();
+    problem = reason;
+  }
+
+  /** Why the log grows, if it does. */
+  public Optional<String> problem() {
+    return Optional.ofNullable(problem)
+        .map(reason -> NodeHealth.NO_SNAPSHOT + ", so the log of " + nodeId + " grows: " + reason);
+  }
+
+  public long index() {
+    return index;
+  }
+
+  public OptionalDouble ageSeconds() {
+    return takenNanos == 0
+        ? OptionalDouble.empty()
+        : OptionalDouble.of((System.nanoTime() - takenNanos) / NANOS);
+  }
+}

@@ -1,0 +1,171 @@
+/*
+ * Copyright 2026 The Quorate Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.quorate.cluster.impl.topics;
+
+import io.quorate.cluster.impl.format.TopicReply;
+import io.quorate.cluster.impl.format.TopicReply.Why;
+import java.io.DataInput;
+import java.io.IOException;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/**
+ * The registered subscriptions of a {@link TopicTable}. Gives each a cursor in every topic that it
+ * matches. Changed on the apply thread, read from any.
+ */
+final class SubscriptionTable {
+  private final Collection<Topic> topics;
+  private final LastSeen seen;
+  private final Registrations registrations;
+  private final Runnable onChange;
+  private volatile Map<Subscriber, TopicSubscription> subscriptions = Map.of();
+  private volatile PausedSubscribers paused = PausedSubscribers.NONE;
+
+  /** Takes a live view of all topics, in the order of their names. */
+  SubscriptionTable(
+      Collection<Topic> topics, LastSeen seen, Registrations registrations, Runnable onChange) {
+    this.topics = topics;
+    this.seen = seen;
+    this.registrations = registrations;
+    this.onChange = onChange;
+  }
+
+  /** The current subscriptions; a change replaces the map. */
+  Map<Subscriber, TopicSubscription> all() {
+    return subscriptions;
+  }
+
+  PausedSubscribers paused() {
+    return paused;
+  }
+
+  TopicReply setPaused(TopicCommand.SetPaused command) {
+    paused = paused.with(command).among(subscriptions.keySet());
+    onChange.run();
+    return new TopicReply.Done(0, 0);
+  }
+
+  /** Gives each matching subscription a cursor at the start of a new topic. */
+  void addCursors(Topic topic) {
+    for (TopicSubscription subscription : subscriptions.values()) {
+      if (subscription.pattern().matches(topic.name())) {
+        register(topic, subscription.subscriber(), 0);
+      }
+    }
+  }
+
+  private void register(Topic topic, Subscriber subscriber, long position) {
+    if (topic.cursor(subscriber).isEmpty()) {
+      topic.register(subscriber, new Cursor(position, registrations.next()));
+    }
+  }
+
+  TopicReply set(String nodeId, List<TopicSubscription> wanted) {
+    Map<Subscriber, TopicSubscription> next = new TreeMap<>(subscriptions);
+    next.keySet().removeIf(subscriber -> subscriber.nodeId().equals(nodeId));
+    wanted.forEach(subscription -> next.put(subscription.subscriber(), subscription));
+    replace(next);
+    return new TopicReply.Done(0, 0);
+  }
+
+  TopicReply takeOver(TopicCommand.TakeOver taken) {
+    for (int i = 0; i < taken.subscriptions().size(); i++) {
+      Subscriber before = Subscriber.durable(taken.durable().get(i));
+      Subscriber node = taken.subscriptions().get(i).subscriber();
+      for (Topic topic : topics) {
+        topic.cursor(before).ifPresent(cursor -> register(topic, node, cursor.position()));
+      }
+    }
+    Map<Subscriber, TopicSubscription> next = new TreeMap<>(subscriptions);
+    taken.durable().forEach(id -> next.remove(Subscriber.durable(id)));
+    next.keySet().removeIf(subscriber -> subscriber.nodeId().equals(taken.nodeId()));
+    taken.subscriptions().forEach(each -> next.put(each.subscriber(), each));
+    replace(next);
+    return new TopicReply.Done(0, 0);
+  }
+
+  void see(Subscriber subscriber, long logTime) {
+    if (subscriptions.containsKey(subscriber)) {
+      seen.see(subscriber, logTime);
+    }
+  }
+
+  /** Answers 1 for a subscriber that was known, once {@link LastSeen} is in use. */
+  TopicReply subscribe(TopicSubscription wanted, long logTime) {
+    Map<Subscriber, TopicSubscription> next = new TreeMap<>(subscriptions);
+    boolean known = next.put(wanted.subscriber(), wanted) != null;
+    Optional<Subscriber> forgotten = seen.longestExpired();
+    if (!known && durableCount() >= TopicLimits.MAX_DURABLE && forgotten.isPresent()) {
+      next.remove(forgotten.get());
+    } else if (!known && durableCount() >= TopicLimits.MAX_DURABLE) {
+      return new TopicReply.Refused(Why.TOO_MANY_SUBSCRIBERS, TopicLimits.MAX_DURABLE);
+    }
+    if (!known && wanted.start().isSeq()) {
+      for (Topic topic : topics) {
+        if (wanted.pattern().matches(topic.name()) && wanted.start().seq() > topic.lastSeq() + 1) {
+          return new TopicReply.Refused(Why.BAD_POSITION, topic.lastSeq());
+        }
+      }
+    }
+    replace(next);
+    seen.see(wanted.subscriber(), logTime);
+    return new TopicReply.Done(known && seen.isWatching() ? 1 : 0, 0);
+  }
+
+  private long durableCount() {
+    return subscriptions.keySet().stream().filter(Subscriber::isDurable).count();
+  }
+
+  TopicReply unsubscribe(String id) {
+    Map<Subscriber, TopicSubscription> next = new TreeMap<>(subscriptions);
+    if (next.remove(Subscriber.durable(id)) == null) {
+      return new TopicReply.Refused(Why.UNKNOWN_SUBSCRIBER, 0);
+    }
+    replace(next);
+    return new TopicReply.Done(0, 0);
+  }
+
+  private void replace(Map<Subscriber, TopicSubscription> next) {
+    Map<Subscriber, TopicSubscription> before = subscriptions;
+    if (next.equals(before)) {
+      return;
+    }
+    registrations.change(before.keySet(), next.keySet());
+    for (Topic topic : topics) {
+      for (Subscriber subscriber : topic.cursors().keySet()) {
+        TopicSubscription still = next.get(subscriber);
+        if (still == null || !still.pattern().matches(topic.name())) {
+          topic.remove(subscriber);
+        }
+      }
+      for (TopicSubscription subscription : next.values()) {
+        if (subscription.pattern().matches(topic.name())) {
+          register(topic, subscription.subscriber(), subscription.start().position(topic));
+        }
+      }
+    }
+    subscriptions = next;
+    seen.retain(next.keySet());
+    paused = paused.among(next.keySet());
+    onChange.run();
+  }
+
+  void load(DataInput in) throws IOException {
+    Map<Subscriber, TopicSubscription> loaded = new TreeMap<>();
+    int count = in.readInt();
+    for (int i = 0; i < count; i++) {
+      TopicSubscription subscription = TopicSubscription.load(in);
+      loaded.put(subscription.subscriber(), subscription);
+    }
+    subscriptions = loaded;
+  }
+
+  void loadPaused(DataInput in, boolean saved) throws IOException {
+    paused = saved ? PausedSubscribers.load(in) : PausedSubscribers.NONE;
+  }
+}

@@ -1,0 +1,260 @@
+/*
+ * Copyright 2026 The Quorate Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.quorate.cluster.impl.topics.delivery;
+
+import io.quorate.cluster.TopicGap;
+import io.quorate.cluster.TopicMessage;
+import io.quorate.cluster.impl.format.Publication;
+import io.quorate.cluster.impl.handlers.BoundTopic;
+import io.quorate.cluster.impl.handlers.Failures;
+import io.quorate.cluster.impl.topics.StoredMessage;
+import io.quorate.cluster.spi.LogCode;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Calls the handler of one {@link Dispatcher}: retries with backoff, then publishes a dead letter.
+ * Runs on the dispatcher's thread; any thread may close it or ask for its problem.
+ */
+final class HandlerInvoker {
+  /** Shared with the dispatcher, so that one log level covers a delivery. */
+  private static final Logger LOG = LoggerFactory.getLogger(Dispatcher.class);
+
+  private static final int MAX_BACKOFF = 16;
+  private static final int SKIP_EVERY = 100;
+
+  private final DeliverySettings settings;
+  private final BoundTopic subscription;
+  private final AckCell cell;
+  private final TopicCounters.Counts counts;
+  private final Function<Publication, CompletableFuture<?>> deadLetters;
+  private final String topic;
+  private final StallTracker stalls;
+  private final CountDownLatch closed = new CountDownLatch(1);
+
+  HandlerInvoker(
+      DeliverySettings settings,
+      BoundTopic subscription,
+      AckCell cell,
+      TopicCounters.Counts counts,
+      Function<Publication, CompletableFuture<?>> deadLetters) {
+    this.settings = settings;
+    this.subscription = subscription;
+    this.cell = cell;
+    this.counts = counts;
+    this.deadLetters = deadLetters;
+    this.topic = cell.topic();
+    this.stalls = new StallTracker(settings.nodeId(), subscription.name(), topic);
+  }
+
+  /** Ends waits and retries; a running handler finishes. */
+  void close() {
+    closed.countDown();
+  }
+
+  boolean isClosed() {
+    return closed.getCount() == 0;
+  }
+
+  Optional<String> problem() {
+    return subscription.isPaused() ? Optional.empty() : stalls.problem(System.nanoTime());
+  }
+
+  /** Delivers and acknowledges a message; false if the node closes first. */
+  boolean handle(StoredMessage message) throws InterruptedException {
+    boolean skip = settings.skips() && message.seq() % SKIP_EVERY == 0;
+    if (isClosed() || (!skip && !deliver(message))) {
+      return false;
+    }
+    stalls.ended();
+    counts.acks.increment();
+    cell.acknowledge(message.seq());
+    return true;
+  }
+
+  /** Until it is handled; false if the node closes before. */
+  private boolean deliver(StoredMessage message) throws InterruptedException {
+    for (int deliveries = 1; ; deliveries++) {
+      if (!awaitResumed(message.seq())) {
+        return false;
+      }
+      counts.broadcast.increment();
+      TopicMessage delivery = message.delivery(deliveries);
+      Throwable failure;
+      boolean undecodable = false;
+      try {
+        @Nullable Object payload = null;
+        try {
+          payload = subscription.decode(delivery);
+        } catch (RuntimeException | StackOverflowError e) {
+          undecodable = true;
+          throw e;
+        }
+        subscription.invoke(payload, delivery);
+        return true;
+      } catch (Throwable e) {
+        failure = e;
+      } finally {
+        clearInterrupt();
+      }
+      if (isClosed()) {
+        return false;
+      }
+      counts.failures.increment();
+      if (undecodable || deliveries >= settings.maxDeliveries()) {
+        return deadLetter(message, deliveries, failure);
+      }
+      int delivered = deliveries;
+      Failures.log(
+          failure,
+          shown ->
+              LOG.warn(
+                  "{}: {} {} failed on message {} of {}, delivery {}; it gets it again",
+                  settings.nodeId(),
+                  LogCode.MESSAGE_FAILED,
+                  subscription.name(),
+                  message.seq(),
+                  topic,
+                  delivered,
+                  shown));
+      stalls.failed(Failures.text(failure));
+      if (closed.await(backoff(deliveries).toMillis(), TimeUnit.MILLISECONDS)) {
+        return false;
+      }
+    }
+  }
+
+  /** Waits while the subscription is paused, which is no delivery; false if the node closes. */
+  private boolean awaitResumed(long seq) throws InterruptedException {
+    while (subscription.isPaused()) {
+      stalls.ended();
+      if (closed.await(settings.retry().toMillis(), TimeUnit.MILLISECONDS)) {
+        return false;
+      }
+    }
+    stalls.began(seq, System.nanoTime());
+    return true;
+  }
+
+  /** A handler may leave its thread interrupted, which is not meant for what comes after it. */
+  private static void clearInterrupt() {
+    if (Thread.interrupted()) {
+      LOG.debug("A handler left its thread interrupted");
+    }
+  }
+
+  private Duration backoff(int failures) {
+    return settings.retry().multipliedBy(Math.min(1L << Math.min(failures - 1, 30), MAX_BACKOFF));
+  }
+
+  /** Until it is in the log; false if the node closes before. */
+  private boolean deadLetter(StoredMessage message, int deliveries, Throwable failure)
+      throws InterruptedException {
+    Failures.log(
+        failure,
+        shown ->
+            LOG.error(
+                "{}: {} {} cannot handle message {} of {} after {} deliveries; {}",
+                settings.nodeId(),
+                LogCode.MESSAGE_FAILED,
+                subscription.name(),
+                message.seq(),
+                topic,
+                deliveries,
+                DeadLetters.isDeadLetterTopic(topic)
+                    ? "it is passed over"
+                    : "it becomes a dead letter",
+                shown));
+    if (!DeadLetters.isDeadLetterTopic(topic)) {
+      Publication letter = DeadLetters.of(message, cell.subscriber(), deliveries, failure);
+      for (int tries = 1; !tryPublish(letter); tries++) {
+        if (closed.await(backoff(tries).toMillis(), TimeUnit.MILLISECONDS)) {
+          return false;
+        }
+      }
+    }
+    counts.deadLetters.increment();
+    return true;
+  }
+
+  private boolean tryPublish(Publication letter) throws InterruptedException {
+    try {
+      deadLetters.apply(letter).get();
+      return true;
+    } catch (ExecutionException e) {
+      LOG.warn(
+          "{}: {} a dead letter for {} is not published yet: {}",
+          settings.nodeId(),
+          LogCode.MESSAGE_FAILED,
+          letter.topic(),
+          String.valueOf(e.getCause()));
+      stalls.stuck("its dead letter is not published: " + e.getCause());
+      return false;
+    }
+  }
+
+  /** Reports trimmed messages to the handler, and acknowledges them. */
+  void handleGap(long first, long last) throws InterruptedException {
+    TopicGap gap = new TopicGap(topic, subscription.name(), first, last);
+    LOG.warn(
+        "{}: {} {} missed {} messages of {}, {} to {}: they were trimmed before it came to them",
+        settings.nodeId(),
+        LogCode.MESSAGES_MISSED,
+        gap.subscription(),
+        gap.count(),
+        gap.topic(),
+        gap.first(),
+        gap.last());
+    stalls.began(gap.first(), System.nanoTime());
+    for (int deliveries = 1; deliveries <= settings.maxDeliveries(); deliveries++) {
+      try {
+        subscription.invoke(gap);
+        break;
+      } catch (Throwable e) {
+        counts.failures.increment();
+        Failures.log(
+            e,
+            shown ->
+                LOG.warn("{}: {} failed on a gap", settings.nodeId(), gap.subscription(), shown));
+        stalls.failed(Failures.text(e));
+        clearInterrupt();
+        if (closed.await(backoff(deliveries).toMillis(), TimeUnit.MILLISECONDS)) {
+          return;
+        }
+      }
+    }
+    stalls.ended();
+    counts.missed.add(gap.count());
+    cell.acknowledge(gap.last());
+  }
+
+  /** Logs a failure outside the handler, and waits before the dispatcher tries again. */
+  void pauseAfter(Throwable failure) {
+    Failures.log(
+        failure,
+        shown ->
+            LOG.error(
+                "{}: {} {} cannot go on with {}",
+                settings.nodeId(),
+                LogCode.MESSAGE_FAILED,
+                subscription.name(),
+                topic,
+                shown));
+    stalls.stuck(Failures.text(failure));
+    try {
+      closed.await(backoff(MAX_BACKOFF).toMillis(), TimeUnit.MILLISECONDS);
+    } catch (InterruptedException e) {
+      LOG.debug("A shorter pause", e);
+    }
+  }
+}

@@ -1,0 +1,85 @@
+/*
+ * Copyright 2026 The Quorate Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.quorate.cluster.impl.bootstrap;
+
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.quorate.cluster.impl.discovery.DiscoveryResult;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+
+class BootstrapDelayTest {
+  private static final Optional<DiscoveryResult> LIST = found("n2.example:7946");
+  private static final Optional<DiscoveryResult> OTHER = found("n3.example:7946");
+  private static final Optional<BootstrapBlocker> NONE = Optional.empty();
+  private static final Optional<BootstrapBlocker> UNKNOWN =
+      Optional.of(new BootstrapBlocker("not looked up", false));
+  private static final Optional<BootstrapBlocker> ABSENT =
+      Optional.of(new BootstrapBlocker("no such host", true));
+
+  private final BootstrapDelay wait = new BootstrapDelay();
+  private long now = Long.MAX_VALUE - 1; // the clock may overflow
+
+  private static Optional<DiscoveryResult> found(String name) {
+    return Optional.of(new DiscoveryResult(Set.of(), Set.of(name), true));
+  }
+
+  /** After so long, a moment before it, and then a moment after it. */
+  private void assertWaits(
+      Duration time,
+      Optional<DiscoveryResult> found,
+      boolean fixed,
+      Optional<BootstrapBlocker> blocker) {
+    now += time.toNanos();
+    assertFalse(wait.isOver(now, found, fixed, blocker));
+    now++;
+    assertTrue(wait.isOver(now, found, fixed, blocker));
+  }
+
+  private void look(
+      Optional<DiscoveryResult> found, boolean fixed, Optional<BootstrapBlocker> blocker) {
+    now += Duration.ofHours(1).toNanos();
+    assertFalse(wait.isOver(now, found, fixed, blocker));
+  }
+
+  @Test
+  void seeds_haveTheirTimeFromTheFirstLookOn() {
+    look(LIST, true, NONE);
+    assertWaits(BootstrapDelay.SEEDS, LIST, true, NONE);
+  }
+
+  @Test
+  void aListThatMayChange_hasItsTimeFromItsLastChangeOn() {
+    look(LIST, false, NONE);
+    look(OTHER, false, NONE);
+    assertWaits(BootstrapDelay.CHANGED, OTHER, false, NONE);
+  }
+
+  @Test
+  void seedsWhoseAddressesAreKnownLate_haveTheTimeOfAListThatChanges() {
+    look(LIST, true, UNKNOWN);
+    look(LIST, true, UNKNOWN);
+    look(OTHER, true, UNKNOWN);
+    assertWaits(BootstrapDelay.CHANGED, OTHER, true, NONE);
+  }
+
+  @Test
+  void hostsThatDoNotExist_haveTheLongestTime_fromWhenThatIsKnown() {
+    look(LIST, true, ABSENT);
+    look(LIST, true, UNKNOWN);
+    look(LIST, true, ABSENT);
+    assertWaits(BootstrapDelay.ABSENT, LIST, true, ABSENT);
+  }
+
+  @Test
+  void hostThatExistsInTheEnd_isGivenTimeToAnswer() {
+    look(LIST, true, ABSENT);
+    look(OTHER, true, NONE);
+    assertWaits(BootstrapDelay.CHANGED, OTHER, true, NONE);
+  }
+}

@@ -1,0 +1,58 @@
+/*
+ * Copyright 2026 The Quorate Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.quorate.cluster.impl.consensus;
+
+import java.io.InputStream;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Executor;
+
+/** Records the last position and applies nothing. */
+final class StubLogConsumer implements LogConsumer {
+  private volatile LogPosition applied = LogPosition.NONE;
+
+  /** Entries wait for this. */
+  volatile CountDownLatch gate = new CountDownLatch(0);
+
+  /** Where skipped positions are recorded. */
+  volatile Executor thread = Runnable::run;
+
+  @Override
+  public CompletableFuture<?> running() {
+    return CompletableFuture.completedFuture(null);
+  }
+
+  @Override
+  public CompletableFuture<?> apply(LogPosition position, byte[] frame) {
+    try {
+      gate.await();
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+    applied = position;
+    return CompletableFuture.completedFuture(null);
+  }
+
+  @Override
+  public CompletableFuture<?> skip(LogPosition position) {
+    return CompletableFuture.runAsync(() -> applied = position, thread);
+  }
+
+  @Override
+  public LogPosition applied() {
+    return applied;
+  }
+
+  @Override
+  public SnapshotImage capture(Duration limit) {
+    throw new UnsupportedOperationException();
+  }
+
+  @Override
+  public CompletableFuture<?> load(LogPosition position, InputStream in) {
+    throw new UnsupportedOperationException();
+  }
+}

@@ -1,0 +1,70 @@
+/*
+ * Copyright 2026 The Quorate Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.quorate.cluster.impl.membership;
+
+import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.net.InetAddress;
+import java.util.List;
+import java.util.Set;
+import java.util.UUID;
+import org.jgroups.EmptyMessage;
+import org.jgroups.JChannel;
+import org.jgroups.View;
+import org.jgroups.protocols.TCP;
+import org.jgroups.stack.IpAddress;
+import org.junit.jupiter.api.Test;
+
+class DestinationBundlerIT {
+  private final String name = UUID.randomUUID().toString();
+  private final DestinationBundler senders = new DestinationBundler();
+
+  private final Set<Thread> before = Thread.getAllStackTraces().keySet();
+
+  /** Those that send, and were not there before. */
+  private List<Thread> threads() {
+    return Thread.getAllStackTraces().keySet().stream()
+        .filter(thread -> thread.getName().contains("pd-bundler") && !before.contains(thread))
+        .toList();
+  }
+
+  private JChannel connect() throws Exception {
+    TCP transport = new TCP();
+    transport.setBindAddress(InetAddress.getLoopbackAddress());
+    transport.setBindPort(0);
+    transport.setPortRange(0);
+    transport.useVirtualThreads(false);
+    transport.setBundler(senders);
+    return new JChannel(transport).setName(name).connect(name);
+  }
+
+  @Test
+  void whoIsNoMember_keepsNoThread() throws Exception {
+    try (JChannel channel = connect()) {
+      senders.viewChange(View.create(channel.getAddress(), 1, channel.getAddress()));
+      org.jgroups.util.UUID stranger = org.jgroups.util.UUID.randomUUID();
+      senders.send(new EmptyMessage(stranger));
+      senders.send(new EmptyMessage(channel.getAddress()));
+      senders.forgetNonMembers();
+      assertFalse(senders.dests().contains("" + stranger), senders::dests);
+      assertTrue(senders.dests().contains("" + channel.getAddress()), senders::dests);
+    }
+  }
+
+  @Test
+  void messageAfterTheStop_beginsNoThread() throws Exception {
+    try (JChannel channel = connect()) {
+      assertTrue(channel.isConnected());
+      senders.send(new EmptyMessage(new IpAddress(InetAddress.getLoopbackAddress(), 1)));
+      assertEquals(1, threads().size());
+    }
+    await().until(() -> threads().isEmpty());
+    senders.send(new EmptyMessage(new IpAddress(InetAddress.getLoopbackAddress(), 2)));
+    assertEquals(List.of(), threads());
+  }
+}

@@ -1,0 +1,51 @@
+/*
+ * Copyright 2026 The Quorate Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.quorate.cluster.impl.operations;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.quorate.cluster.ClusterException;
+import io.quorate.cluster.impl.writes.CompletionGate;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
+import org.junit.jupiter.api.Test;
+
+class LinearizableReadsTest {
+  /** Notes at which index reads run. */
+  private static final class Indexes implements LinearizableReads.Runner {
+    private final List<Long> seen = new ArrayList<>();
+
+    @Override
+    public void run(long index, List<PendingRead> reads, Runnable whenRun) {
+      seen.add(index);
+    }
+
+    @Override
+    public void fail(PendingRead read, ClusterException failure) {
+      throw failure;
+    }
+  }
+
+  /** A node that has applied less would not see what was answered before the read began. */
+  @Test
+  void read_runsOnceTheBarriersIndexIsApplied() {
+    ScheduledThreadPoolExecutor scheduler = new ScheduledThreadPoolExecutor(1);
+    try {
+      CompletableFuture<Long> barrier = new CompletableFuture<>();
+      Indexes indexes = new Indexes();
+      LinearizableReads reads =
+          new LinearizableReads(() -> barrier, indexes, new CompletionGate(scheduler), scheduler);
+      reads.add(new PendingRead(null, new byte[0], Duration.ofMinutes(1)));
+      assertEquals(List.of(), indexes.seen);
+      barrier.complete(42L);
+      assertEquals(List.of(42L), indexes.seen);
+    } finally {
+      scheduler.shutdownNow();
+    }
+  }
+}
