@@ -4,6 +4,7 @@
  */
 package io.quorate.cluster;
 
+import io.quorate.cluster.internal.config.ConfigValues;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.util.Arrays;

@@ -2,20 +2,21 @@
  * Copyright 2026 The Quorate Authors
  * SPDX-License-Identifier: Apache-2.0
  */
-package io.quorate.cluster;
+package io.quorate.cluster.internal.config;
 
-import java.net.InetAddress;
-import java.net.UnknownHostException;
 import java.time.Duration;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 
 /** Reads the texts of configuration values; what they throw says what to write instead. */
-final class ConfigValues {
+public final class ConfigValues {
   /** What people put between items that hold no blanks. */
-  static final Pattern SEPARATORS = Pattern.compile("[,;\\h\\v]+");
+  public static final Pattern SEPARATORS = Pattern.compile("[,;\\h\\v]+");
 
   private static final Pattern AROUND = Pattern.compile("^" + SEPARATORS + "|" + SEPARATORS + "$");
 
@@ -28,8 +29,6 @@ final class ConfigValues {
   private static final Pattern DNS_NAME =
       Pattern.compile(
           "(?=.{1,253}(:|$))([A-Za-z0-9_-]{1,63}\\.)*[A-Za-z0-9_-]{1,63}\\.?(:\\d{1,5})?");
-  private static final Pattern IPV4 =
-      Pattern.compile("((25[0-5]|2[0-4]\\d|1?\\d?\\d)(\\.(?!$)|$)){4}");
   private static final Pattern VARIABLE = Pattern.compile("[A-Za-z_][A-Za-z0-9_]*");
   private static final Pattern LABEL = Pattern.compile("[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?");
   private static final Pattern SERVICE = Pattern.compile(LABEL + "(\\." + LABEL + ")?");
@@ -46,7 +45,7 @@ final class ConfigValues {
   }
 
   /** The value in a list of one, as in {@code n1:7946,}. */
-  static String single(String text) {
+  public static String single(String text) {
     return AROUND.matcher(text).replaceAll("");
   }
 
@@ -92,12 +91,43 @@ final class ConfigValues {
     };
   }
 
+  /** One of two or more constants, by its name in any case. */
+  static <E extends Enum<?>> Function<String, E> oneOf(List<E> constants) {
+    List<String> names =
+        constants.stream().map(constant -> constant.name().toLowerCase(Locale.ROOT)).toList();
+    return text -> {
+      int index = names.indexOf(text.toLowerCase(Locale.ROOT));
+      if (index < 0) {
+        int last = names.size() - 1;
+        throw new IllegalArgumentException(
+            "write " + String.join(", ", names.subList(0, last)) + " or " + names.get(last));
+      }
+      return constants.get(index);
+    };
+  }
+
+  static <T> Function<String, Optional<T>> optional(Function<String, T> parser) {
+    return text -> text.isEmpty() ? Optional.empty() : Optional.of(parser.apply(text));
+  }
+
+  static Map<String, String> pairs(String text) {
+    Map<String, String> values = new LinkedHashMap<>();
+    for (String item : list(text)) {
+      int equals = item.indexOf('=');
+      if (equals < 1) {
+        throw new IllegalArgumentException("\"" + item + "\" is not of the form key=value");
+      }
+      values.put(item.substring(0, equals).trim(), item.substring(equals + 1).trim());
+    }
+    return Map.copyOf(values);
+  }
+
   static List<String> list(String text) {
     return items(COMMAS, text);
   }
 
   /** Items without blanks, so that these may stand between them as well. */
-  private static List<String> words(String text) {
+  static List<String> words(String text) {
     return items(SEPARATORS, text);
   }
 
@@ -106,19 +136,6 @@ final class ConfigValues {
         .splitAsStream(text)
         .map(String::trim)
         .filter(item -> !item.isEmpty())
-        .toList();
-  }
-
-  static List<HostPort> addresses(String text) {
-    return words(text).stream()
-        .map(
-            item -> {
-              try {
-                return HostPort.parse(item);
-              } catch (IllegalArgumentException e) {
-                throw new IllegalArgumentException("\"" + item + "\": " + e.getMessage(), e);
-              }
-            })
         .toList();
   }
 
@@ -155,30 +172,6 @@ final class ConfigValues {
     }
     int port = Integer.parseInt(name.substring(colon + 1));
     return port > 0 && port <= 0xFFFF && !name.startsWith("_");
-  }
-
-  /** Name servers have to be found without one. */
-  static List<HostPort> servers(String text) {
-    List<HostPort> servers = addresses(text);
-    for (HostPort server : servers) {
-      if (!isAddress(server.host())) {
-        throw new IllegalArgumentException(
-            "\"" + server + "\": write an address and not a name, such as 10.0.0.2:53");
-      }
-    }
-    return servers;
-  }
-
-  /** What holds a colon is never looked up. */
-  private static boolean isAddress(String host) {
-    if (host.indexOf(':') < 0) {
-      return IPV4.matcher(host).matches();
-    }
-    try {
-      return InetAddress.getByName(host) != null;
-    } catch (UnknownHostException e) {
-      return false;
-    }
   }
 
   static String variable(String text) {
