@@ -97,7 +97,7 @@ public final class Bench implements Callable<Integer> {
     PrintWriter out = spec.commandLine().getOut();
     PrintWriter err = spec.commandLine().getErr();
     Plan chosen = plan.plan();
-    lookForNats(chosen, err);
+    checkNats(chosen, err);
     err.printf("About %d s; interrupt with Ctrl-C.%n", chosen.estimate().toSeconds());
     err.flush();
     Scratch scratch = Scratch.in(outputDirectory);
@@ -137,7 +137,7 @@ public final class Bench implements Callable<Integer> {
         && results.footprint().map(Footprint::holds).orElse(true);
   }
 
-  private static void lookForNats(Plan chosen, PrintWriter err) {
+  private static void checkNats(Plan chosen, PrintWriter err) {
     boolean there = NatsBinary.find().isPresent();
     boolean wanted = chosen.systems().stream().anyMatch(SystemKind::isNats);
     if (wanted && !there) {

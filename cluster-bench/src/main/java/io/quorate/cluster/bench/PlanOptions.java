@@ -4,10 +4,14 @@
  */
 package io.quorate.cluster.bench;
 
+import static java.util.Objects.requireNonNullElse;
+
 import io.quorate.cluster.bench.model.Part;
 import io.quorate.cluster.bench.model.Plan;
 import io.quorate.cluster.bench.system.Messages;
 import io.quorate.cluster.bench.system.SystemKind;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Iterator;
@@ -55,6 +59,14 @@ final class PlanOptions {
           "Which systems, the first being the one that ratios refer to: ${COMPLETION-CANDIDATES}."
               + " Default: all that are installed (quick: all but quorate-cdi and nats-ack-all).")
   private @Nullable List<String> systems;
+
+  @Option(
+      names = "--baseline",
+      paramLabel = "<jar>",
+      description =
+          "The bench.jar of another build, measured as the system 'baseline'. It comes first unless"
+              + " --systems places it; without --systems, only it and quorate are measured.")
+  private @Nullable Path baseline;
 
   @Option(
       names = "--callers",
@@ -148,9 +160,9 @@ final class PlanOptions {
   }
 
   Plan plan() {
-    List<SystemKind> chosen = systems(Optional.ofNullable(systems), usual());
+    List<SystemKind> chosen = chosenSystems();
     List<Integer> counts =
-        given(callers, quick ? List.of(1, 256, 1024) : List.of(1, 16, 256, 1024));
+        requireNonNullElse(callers, quick ? List.of(1, 256, 1024) : List.of(1, 16, 256, 1024));
     for (int count : counts) {
       within("--callers", count, 1, MAX_CALLERS);
     }
@@ -159,14 +171,43 @@ final class PlanOptions {
         chosen,
         counts,
         (int) within("--readers", readers, 1, MAX_CALLERS),
-        (int) within("--rounds", given(rounds, quick ? 2 : 3), 1, 100),
-        seconds("--seconds", given(seconds, quick ? 1.0 : 3.0), 0.1),
-        seconds("--warmup", given(warmUp, quick ? 2.0 : 30.0), 0),
+        (int) within("--rounds", requireNonNullElse(rounds, quick ? 2 : 3), 1, 100),
+        seconds("--seconds", requireNonNullElse(seconds, quick ? 1.0 : 3.0), 0.1),
+        seconds("--warmup", requireNonNullElse(warmUp, quick ? 2.0 : 30.0), 0),
         (int) within("--payload", payload, Messages.MIN_BYTES, 65_536),
         seconds("--away", away, 0),
         catchUps(chosen),
         (int) within("--subscribers", subscribers, 1, 200),
-        (int) within("--messages", given(messages, quick ? 4096 : 12_288), 1, 10_000_000));
+        (int)
+            within(
+                "--messages", requireNonNullElse(messages, quick ? 4096 : 12_288), 1, 10_000_000),
+        Optional.ofNullable(baseline).map(this::benchJar));
+  }
+
+  private List<SystemKind> chosenSystems() {
+    List<SystemKind> chosen =
+        new ArrayList<>(
+            systems(
+                Optional.ofNullable(systems),
+                baseline == null ? usual() : List.of(SystemKind.QUORATE)));
+    boolean listed = chosen.contains(SystemKind.BASELINE);
+    if (baseline == null && listed) {
+      throw new ParameterException(
+          spec.commandLine(), "system 'baseline' needs --baseline <bench.jar of another build>");
+    }
+    if (baseline != null && !listed) {
+      chosen.addFirst(SystemKind.BASELINE);
+    }
+    return chosen;
+  }
+
+  private Path benchJar(Path jar) {
+    if (!Files.isRegularFile(jar)) {
+      throw new ParameterException(
+          spec.commandLine(),
+          "--baseline is %s, which is no file; give the bench.jar of another build".formatted(jar));
+    }
+    return jar;
   }
 
   private List<SystemKind> usual() {
@@ -199,10 +240,6 @@ final class PlanOptions {
       }
     }
     return found.isEmpty() ? otherwise : found.stream().distinct().toList();
-  }
-
-  private static <T> T given(@Nullable T value, T otherwise) {
-    return value != null ? value : otherwise;
   }
 
   private Duration seconds(String option, double value, double least) {

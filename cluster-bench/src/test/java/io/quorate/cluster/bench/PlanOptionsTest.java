@@ -10,18 +10,26 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.quorate.cluster.bench.model.Part;
 import io.quorate.cluster.bench.model.Plan;
 import io.quorate.cluster.bench.system.SystemKind;
+import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
+import java.util.EnumSet;
 import java.util.List;
-import java.util.stream.Stream;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
 class PlanOptionsTest {
-  private static final String ALL = String.join(",", SystemKind.ids());
+  private static final Set<SystemKind> BUILT_IN =
+      EnumSet.complementOf(EnumSet.of(SystemKind.BASELINE));
+  private static final String ALL =
+      String.join(",", BUILT_IN.stream().map(SystemKind::id).toList());
 
   @Command
   static final class Options {
@@ -32,8 +40,7 @@ class PlanOptionsTest {
   void defaults_takeAboutHalfAnHour() {
     Plan plan = plan("--systems", ALL);
     assertEquals(List.of(1, 16, 256, 1024), plan.callers());
-    assertEquals(
-        Stream.of(SystemKind.values()).filter(SystemKind::hasState).toList(), plan.catchUp());
+    assertEquals(BUILT_IN.stream().filter(SystemKind::hasState).toList(), plan.catchUp());
     assertTrue(plan.estimate().compareTo(Duration.ofMinutes(32)) <= 0, () -> "" + plan.estimate());
   }
 
@@ -68,7 +75,19 @@ class PlanOptionsTest {
   }
 
   @Test
+  void baseline_comesFirst_unlessItIsPlaced(@TempDir Path directory) throws IOException {
+    String jar = Files.createFile(directory.resolve("bench.jar")).toString();
+    assertEquals(
+        List.of(SystemKind.BASELINE, SystemKind.QUORATE), plan("--baseline", jar).systems());
+    assertEquals(
+        List.of(SystemKind.QUORATE, SystemKind.BASELINE),
+        plan("--baseline", jar, "--systems", "quorate,baseline").systems());
+  }
+
+  @Test
   void wrongValues_areNamed_withTheWayOut() {
+    assertTrue(refusal("--systems", "baseline").contains("needs --baseline"));
+    assertTrue(refusal("--baseline", "missing.jar").contains("missing.jar, which is no file"));
     assertTrue(refusal("--systems", "etcd").contains("system 'etcd' is not known; choose from"));
     assertTrue(refusal("--parts", "disk").contains("part 'disk' is not known; choose from"));
     assertTrue(refusal("--callers", "0").contains("--callers is 0.0; give a value from 1.0"));

@@ -6,9 +6,11 @@ package io.quorate.cluster.bench.model;
 
 import io.quorate.cluster.bench.system.ReadKind;
 import io.quorate.cluster.bench.system.SystemKind;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.BiFunction;
 
 /**
@@ -24,6 +26,7 @@ import java.util.function.BiFunction;
  * @param catchUp the systems whose catch-up is measured
  * @param subscribers how many subscribers over gRPC the node has whose memory is measured
  * @param subscriberMessages how many messages are published to them
+ * @param baseline the {@code bench.jar} that the nodes of {@link SystemKind#BASELINE} run
  */
 public record Plan(
     List<Part> parts,
@@ -37,7 +40,8 @@ public record Plan(
     Duration away,
     List<SystemKind> catchUp,
     int subscribers,
-    int subscriberMessages) {
+    int subscriberMessages,
+    Optional<Path> baseline) {
   /** Load before the figures of each measurement begin. */
   public static final Duration RAMP = Duration.ofMillis(400);
 

@@ -6,6 +6,7 @@ package io.quorate.cluster.bench.run;
 
 import io.quorate.cluster.HostPort;
 import io.quorate.cluster.bench.model.Part;
+import io.quorate.cluster.bench.model.Plan;
 import io.quorate.cluster.bench.node.ArrivalLog;
 import io.quorate.cluster.bench.node.LoadResult;
 import io.quorate.cluster.bench.node.LoadSpec;
@@ -38,6 +39,7 @@ final class BenchCluster {
   private static final Duration POLL = Duration.ofMillis(50);
 
   private final SystemKind system;
+  private final Plan plan;
   private final Scratch scratch;
   private final List<PeerSpec> peers;
   private final Path directory;
@@ -59,14 +61,16 @@ final class BenchCluster {
     }
   }
 
-  private BenchCluster(SystemKind system, Scratch scratch, Path directory, List<PeerSpec> peers) {
+  private BenchCluster(
+      SystemKind system, Plan plan, Scratch scratch, Path directory, List<PeerSpec> peers) {
     this.system = system;
+    this.plan = plan;
     this.scratch = scratch;
     this.directory = directory;
     this.peers = peers;
   }
 
-  static BenchCluster start(SystemKind system, Part part, Scratch scratch)
+  static BenchCluster start(SystemKind system, Part part, Plan plan, Scratch scratch)
       throws IOException, InterruptedException {
     List<Integer> ports = Ports.free(IDS.size() * PeerSpec.PORTS);
     List<PeerSpec> peers = new ArrayList<>();
@@ -76,7 +80,11 @@ final class BenchCluster {
     }
     BenchCluster cluster =
         new BenchCluster(
-            system, scratch, scratch.directory().resolve(part.id()).resolve(system.id()), peers);
+            system,
+            plan,
+            scratch,
+            scratch.directory().resolve(part.id()).resolve(system.id()),
+            peers);
     for (String id : IDS) {
       cluster.startNode(id);
     }
@@ -96,7 +104,7 @@ final class BenchCluster {
     Path data = Files.createDirectories(directory.resolve(id));
     Path log = directory.resolve(id + ".log");
     NodeProcess process =
-        scratch.start(() -> NodeProcess.start(system, new NodeSpec(id, peers, data), log));
+        scratch.start(() -> NodeProcess.start(system, new NodeSpec(id, peers, data), plan, log));
     nodes.put(id, process);
     return process;
   }

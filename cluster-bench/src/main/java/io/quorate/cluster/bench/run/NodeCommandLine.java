@@ -4,6 +4,7 @@
  */
 package io.quorate.cluster.bench.run;
 
+import io.quorate.cluster.bench.model.Plan;
 import io.quorate.cluster.bench.node.NodeMain;
 import io.quorate.cluster.bench.system.NodeSpec;
 import io.quorate.cluster.bench.system.PeerSpec;
@@ -12,7 +13,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/** How a node process is started: the same JDK, class path and flags for every system. */
+/** How a node process is started: the same JDK and flags for every system. */
 public final class NodeCommandLine {
   /** From this release on the JDK knows the flag, and prints warnings without it. */
   private static final int UNSAFE_FLAG_SINCE = 23;
@@ -32,13 +33,19 @@ public final class NodeCommandLine {
     return flags;
   }
 
-  static List<String> of(SystemKind system, NodeSpec node) {
+  static List<String> of(SystemKind system, NodeSpec node, Plan plan) {
     List<String> command = new ArrayList<>();
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
     command.addAll(flags());
-    command.addAll(List.of("-cp", System.getProperty("java.class.path")));
+    boolean baseline = system == SystemKind.BASELINE;
+    command.add("-cp");
+    command.add(
+        baseline
+            ? plan.baseline().orElseThrow().toString()
+            : System.getProperty("java.class.path"));
     command.add(NodeMain.class.getName());
-    command.add(system.id());
+    // In its own jar, the other build is plain Quorate.
+    command.add((baseline ? SystemKind.QUORATE : system).id());
     command.add(node.id());
     command.add(PeerSpec.format(node.peers()));
     command.add(node.directory().toString());

@@ -4,6 +4,7 @@
  */
 package io.quorate.cluster.bench.run;
 
+import io.quorate.cluster.bench.model.Plan;
 import io.quorate.cluster.bench.node.NodeCommands;
 import io.quorate.cluster.bench.system.NodeSpec;
 import io.quorate.cluster.bench.system.SystemKind;
@@ -50,9 +51,10 @@ final class NodeProcess {
     this.requests = new PrintWriter(process.outputWriter(StandardCharsets.UTF_8), true);
   }
 
-  static NodeProcess start(SystemKind system, NodeSpec node, Path log) throws IOException {
+  static NodeProcess start(SystemKind system, NodeSpec node, Plan plan, Path log)
+      throws IOException {
     Process process =
-        new ProcessBuilder(NodeCommandLine.of(system, node))
+        new ProcessBuilder(NodeCommandLine.of(system, node, plan))
             .redirectError(ProcessBuilder.Redirect.appendTo(log.toFile()))
             .start();
     NodeProcess started = new NodeProcess(system.id() + "/" + node.id(), process, log);

@@ -66,7 +66,7 @@ final class PartRun {
     List<SystemKind> systems = plan.systems(part);
     for (SystemKind system : systems) {
       progress.phase(part.id() + ": start " + system.title());
-      clusters.add(BenchCluster.start(system, part, scratch));
+      clusters.add(BenchCluster.start(system, part, plan, scratch));
     }
     for (BenchCluster cluster : clusters) {
       progress.phase(part.id() + ": warm up " + cluster.system().title());

@@ -42,10 +42,10 @@ interface NatsAcks extends AutoCloseable {
 
     private Together() {
       thread.scheduleWithFixedDelay(
-          this::tell, PAUSE.toMillis(), PAUSE.toMillis(), TimeUnit.MILLISECONDS);
+          this::acknowledgeLatest, PAUSE.toMillis(), PAUSE.toMillis(), TimeUnit.MILLISECONDS);
     }
 
-    private void tell() {
+    private void acknowledgeLatest() {
       Message message = latest.getAndSet(null);
       if (message != null) {
         message.ack();

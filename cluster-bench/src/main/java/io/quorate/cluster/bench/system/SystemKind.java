@@ -19,7 +19,8 @@ public enum SystemKind {
   RATIS_TUNED("ratis-tuned", "Apache Ratis, un-batched, Quorate's settings"),
   JGROUPS_RAFT("jgroups-raft", "jgroups-raft with fsync"),
   NATS("nats", "NATS JetStream, three replicas, every write synced"),
-  NATS_TOGETHER("nats-ack-all", "NATS JetStream, likewise, acknowledged many at once");
+  NATS_TOGETHER("nats-ack-all", "NATS JetStream, likewise, acknowledged many at once"),
+  BASELINE("baseline", "Quorate, another build");
 
   private final String id;
   private final String title;
@@ -42,7 +43,7 @@ public enum SystemKind {
   /** How it is set up, where that differs from what it does out of the box. */
   public List<String> settings() {
     return switch (this) {
-      case QUORATE -> QuorateSystem.SETTINGS;
+      case QUORATE, BASELINE -> QuorateSystem.SETTINGS;
       case QUORATE_CDI -> QuorateCdiSystem.SETTINGS;
       case RATIS_SHIPPED -> RatisSettings.SHIPPED.description();
       case RATIS_TUNED -> RatisSettings.TUNED.description();
@@ -55,7 +56,7 @@ public enum SystemKind {
   /** The kinds of read it offers to an application. */
   public Set<ReadKind> readKinds() {
     return switch (this) {
-      case QUORATE -> QuorateSystem.KINDS;
+      case QUORATE, BASELINE -> QuorateSystem.KINDS;
       case QUORATE_CDI -> QuorateCdiSystem.KINDS;
       case RATIS_SHIPPED -> RatisSystem.KINDS_SHIPPED;
       case RATIS_TUNED -> RatisSystem.KINDS_TUNED;
@@ -71,7 +72,7 @@ public enum SystemKind {
 
   /** Whether messages are published to it, as to a {@link MessagingSystem}. */
   public boolean hasTopics() {
-    return this == QUORATE || isNats();
+    return this == QUORATE || this == BASELINE || isNats();
   }
 
   /** Whether it needs a nats-server. */
@@ -91,7 +92,7 @@ public enum SystemKind {
   /** A node of this system, not started. */
   public BenchNode create(NodeSpec node) {
     return switch (this) {
-      case QUORATE -> new QuorateSystem(node);
+      case QUORATE, BASELINE -> new QuorateSystem(node);
       case QUORATE_CDI -> new QuorateCdiSystem(node);
       case RATIS_SHIPPED -> new RatisSystem(node, RatisSettings.SHIPPED);
       case RATIS_TUNED -> new RatisSystem(node, RatisSettings.TUNED);
@@ -117,6 +118,7 @@ public enum SystemKind {
     boolean quorate = ServiceLoader.load(ClusterProvider.class).findFirst().isPresent();
     boolean nats = NatsBinary.find().isPresent();
     return Arrays.stream(values())
+        .filter(kind -> kind != BASELINE)
         .filter(kind -> quorate || (kind != QUORATE && kind != QUORATE_CDI))
         .filter(kind -> nats || !kind.isNats())
         .toList();

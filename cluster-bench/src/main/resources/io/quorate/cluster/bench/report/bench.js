@@ -4,7 +4,7 @@
  */
 (() => {
   const data = JSON.parse(document.getElementById("data").textContent);
-  const colours = ["#3b76d6", "#d9822b", "#9a55c2", "#2f9c76", "#c2434f", "#6b7a1f", "#a0683a"];
+  const colours = ["#3b76d6", "#d9822b", "#9a55c2", "#2f9c76", "#c2434f", "#6b7a1f", "#a0683a", "#7d8590"];
   const byId = (id) => document.getElementById(id);
   const round = (value, digits) =>
     value === null
