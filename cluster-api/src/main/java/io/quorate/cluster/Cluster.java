@@ -74,6 +74,15 @@ public interface Cluster extends AutoCloseable {
   }
 
   /**
+   * {@link #appWrite(String, Object, Class)} with a deadline, version or caller of its own. For a
+   * generic reply type, use {@link #appWrite(String, Object, Type, CallOptions)}.
+   */
+  default <R> CompletionStage<R> appWrite(
+      String operation, @Nullable Object payload, CallOptions options, Class<R> result) {
+    return appWrite(operation, payload, result, options);
+  }
+
+  /**
    * {@link #appWrite(String, Object, Class)} with a deadline, version or caller of its own, and any
    * reply type.
    *
@@ -90,6 +99,19 @@ public interface Cluster extends AutoCloseable {
   default <R> CompletionStage<ReadResult<R>> appRead(
       String operation, @Nullable Object payload, Class<R> result, ReadConsistency consistency) {
     return appRead(operation, payload, result, consistency, CallOptions.DEFAULT);
+  }
+
+  /**
+   * {@link #appRead(String, Object, Class, ReadConsistency)} with options. For a generic reply
+   * type, use {@link #appRead(String, Object, Type, ReadConsistency, CallOptions)}.
+   */
+  default <R> CompletionStage<ReadResult<R>> appRead(
+      String operation,
+      @Nullable Object payload,
+      ReadConsistency consistency,
+      CallOptions options,
+      Class<R> result) {
+    return appRead(operation, payload, result, consistency, options);
   }
 
   /** {@link #appRead(String, Object, Class, ReadConsistency)} with options and any reply type. */
