@@ -32,7 +32,7 @@ final class NodeLifecycle {
   synchronized void begin(
       BeanManager manager, List<HandlerBean> handlers, ClassLoader application) {
     modules++;
-    HandlersStarter starter = new HandlersStarter(manager, handlers, application);
+    NodeStarter starter = new NodeStarter(manager, handlers, application);
     hasStarted = true; // A start that fails leaves threads of the engine as well.
     if (node.start(starter::start)) {
       Cluster cluster = node.cluster().orElseThrow();

@@ -14,9 +14,9 @@ import io.quorate.cluster.ConfigException;
 import io.quorate.cluster.DefinitionException;
 import io.quorate.cluster.DefinitionProblem;
 import io.quorate.cluster.cdi.config.NodeConfig;
+import io.quorate.cluster.cdi.contract.CallOverrides;
 import io.quorate.cluster.cdi.contract.ContractBeans;
 import io.quorate.cluster.cdi.contract.ContractBindings;
-import io.quorate.cluster.cdi.contract.CustomCalls;
 import io.quorate.cluster.cdi.definition.BeanProblems;
 import io.quorate.cluster.cdi.definition.HandlerBean;
 import io.quorate.cluster.cdi.definition.HandlerBeans;
@@ -62,7 +62,7 @@ public final class QuorateExtension implements Extension {
   private final IgnoredHandlers ignored = new IgnoredHandlers();
   private final ContainerNode node = new ContainerNode();
   private final BeanProblems problems = new BeanProblems();
-  private final CustomCalls customCalls = new CustomCalls(problems);
+  private final CallOverrides callOverrides = new CallOverrides(problems);
   private final Injectables injectables = new Injectables(node);
   private final NodeLifecycle lifecycle = new NodeLifecycle(node, injectables);
   private final List<Interceptor<?>> interceptors = new ArrayList<>();
@@ -119,7 +119,7 @@ public final class QuorateExtension implements Extension {
   }
 
   void injectionPoint(@Observes ProcessInjectionPoint<?, ?> event) {
-    customCalls.collect(event);
+    callOverrides.collect(event);
     InjectedHandlers.check(event, handlers, problems);
   }
 
@@ -139,7 +139,7 @@ public final class QuorateExtension implements Extension {
             node::callTimeout,
             lifecycle::executor);
     beans.read(handlers.all());
-    beans.addTo(event, injectables::cluster, customCalls);
+    beans.addTo(event, injectables::cluster, callOverrides);
     contracts = Optional.of(beans);
   }
 

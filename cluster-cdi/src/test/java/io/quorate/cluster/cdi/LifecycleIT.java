@@ -160,7 +160,7 @@ class LifecycleIT {
 
   /** What is logged of the handlers while an application of these beans starts. */
   private static List<String> logOf(Map<String, String> values, Class<?>... beans) {
-    Logger logger = Logger.getLogger("io.quorate.cluster.cdi.HandlersStarter");
+    Logger logger = Logger.getLogger("io.quorate.cluster.cdi.NodeStarter");
     List<String> lines = new CopyOnWriteArrayList<>();
     Handler handler = new Lines(lines);
     logger.addHandler(handler);

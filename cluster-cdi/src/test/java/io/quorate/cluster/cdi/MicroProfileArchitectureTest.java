@@ -33,9 +33,9 @@ class MicroProfileArchitectureTest {
           .that()
           .resideOutsideOfPackage("io.quorate.cluster.cdi.health")
           .or()
-          .haveSimpleNameStartingWith("Finding")
+          .haveSimpleNameStartingWith("HealthResult")
           .or()
-          .haveSimpleName("NodeCheckup")
+          .haveSimpleName("HealthEvaluator")
           .should()
           .dependOnClassesThat()
           .resideInAPackage("org.eclipse.microprofile.health..");

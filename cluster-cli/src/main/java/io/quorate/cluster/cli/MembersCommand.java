@@ -84,7 +84,7 @@ final class MembersCommand extends AbstractCommand {
         if (changes.restartedWith(now)) {
           show(now);
         } else {
-          changes.next(now).forEach(this::tell);
+          changes.next(now).forEach(this::printChange);
           flush();
         }
       }
@@ -115,7 +115,7 @@ final class MembersCommand extends AbstractCommand {
     flush();
   }
 
-  private void tell(JsonObject change) {
+  private void printChange(JsonObject change) {
     out()
         .println(
             output.json()

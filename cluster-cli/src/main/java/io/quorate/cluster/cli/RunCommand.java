@@ -130,7 +130,7 @@ final class RunCommand extends AbstractCommand {
     Reporter reporter = new Reporter(out(), host.clock(), config.get(ConfigKeys.NODE_ID), json());
     boolean interrupted;
     try (Cluster cluster = start(settings)) {
-      tell(cluster, config, reporter);
+      reportStart(cluster, config, reporter);
       interrupted = await(stop);
       reporter.print(Report.of("stopping", "stopping"));
     }
@@ -142,7 +142,7 @@ final class RunCommand extends AbstractCommand {
     return ExitCode.OK;
   }
 
-  private void tell(Cluster cluster, ClusterConfig config, Reporter reporter) {
+  private void reportStart(Cluster cluster, ClusterConfig config, Reporter reporter) {
     StartReports reports = new StartReports(config, cluster);
     reporter.print(reports.started());
     reports.waiting(program()).ifPresent(reporter::print);

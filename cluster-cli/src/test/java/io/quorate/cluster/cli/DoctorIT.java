@@ -56,7 +56,7 @@ class DoctorIT {
   }
 
   /** What the asked node tells of the members and, with what else is in it, of itself. */
-  private static String told(List<String> members) {
+  private static String membersAnswer(List<String> members) {
     return """
     {"nodeId":"n1","timeMs":1793528430400,"configured":true,"leaderId":"n1","version":"1.0",
      "commitIndex":7,"appliedIndex":7,"members":[%s]}\
@@ -96,7 +96,7 @@ class DoctorIT {
     for (int i = 0; i < SILENT; i++) {
       members.add(member("m" + i, full(), mute()));
     }
-    asked.answer(200, told(members));
+    asked.answer(200, membersAnswer(members));
     // One after the other, they alone would take 4 x (6 s for the answer and 5 s for the port).
     Said said =
         assertTimeout(Duration.ofSeconds(25), () -> doctor(asked.address(), "--timeout", "5s"));
@@ -117,7 +117,8 @@ class DoctorIT {
     String mute = mute();
     asked.answer(
         200,
-        told(List.of(member("n1", asked.address(), asked.address()), member("n2", mute, mute))));
+        membersAnswer(
+            List.of(member("n1", asked.address(), asked.address()), member("n2", mute, mute))));
     Said said = doctor(asked.address(), "--timeout", "4s");
     assertEquals(ExitCode.REFUSED, said.exitCode(), said.all());
     assertTrue(
@@ -137,7 +138,7 @@ class DoctorIT {
     FakeNode expired = opened(secure(authority, now.minus(Duration.ofDays(1))));
     asked.answer(
         200,
-        told(
+        membersAnswer(
             List.of(
                 member("n1", asked.address(), asked.address()),
                 member("n2", expired.address(), expired.address()))));

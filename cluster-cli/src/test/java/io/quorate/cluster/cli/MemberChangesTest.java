@@ -25,19 +25,19 @@ class MemberChangesTest {
 
   @Test
   void joined_isToldOnce_withItsAddresses_beforeWhatCameLater() {
-    assertEquals(List.of(), told(answer(UNKNOWN, JOINED, 4)));
+    assertEquals(List.of(), changeLines(answer(UNKNOWN, JOINED, 4)));
     assertEquals(2, changes.last());
     assertEquals(
         List.of(
             "member n2 at h:1 (membership h:2, management h:3) joined", "the leader is n1, term 2"),
-        told(answer(KNOWN, JOINED, 4)));
+        changeLines(answer(KNOWN, JOINED, 4)));
     assertEquals(4, changes.last());
-    assertEquals(List.of(), told(answer(KNOWN, "", 4)));
+    assertEquals(List.of(), changeLines(answer(KNOWN, "", 4)));
   }
 
   @Test
   void joined_isToldWithoutAddresses_whenNoneCome_orItHasGone() {
-    assertEquals("member n2 joined", told(answer("", JOINED, 4)).get(0));
+    assertEquals("member n2 joined", changeLines(answer("", JOINED, 4)).get(0));
     MemberChanges others = new MemberChanges(answer("", "", 2));
     int answers = 1;
     while (others.next(answer(UNKNOWN, JOINED, 4)).isEmpty()) {
@@ -53,7 +53,7 @@ class MemberChangesTest {
     assertEquals(1, changes.last());
   }
 
-  private List<String> told(JsonObject answer) {
+  private List<String> changeLines(JsonObject answer) {
     return changes.next(answer).stream().map(MembersTable::change).toList();
   }
 

@@ -7,8 +7,8 @@ package io.quorate.cluster.cdi.contract;
 import io.quorate.cluster.Cluster;
 import io.quorate.cluster.cdi.definition.BeanCode;
 import io.quorate.cluster.cdi.definition.BeanProblems;
-import io.quorate.cluster.cdi.definition.ForDispatcher;
 import io.quorate.cluster.cdi.definition.HandlerBean;
+import io.quorate.cluster.cdi.definition.HandlerInstance;
 import io.quorate.cluster.cdi.definition.OperationAnnotations;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.context.spi.CreationalContext;
@@ -110,7 +110,7 @@ public final class ContractBeans {
 
   /** Adds the beans, and those of injection points with options of their own. */
   public void addTo(
-      AfterBeanDiscovery event, Function<CallDefaults, Cluster> clusters, CustomCalls custom) {
+      AfterBeanDiscovery event, Function<CallDefaults, Cluster> clusters, CallOverrides overrides) {
     Cluster plain = clusters.apply(CallDefaults.NONE);
     for (Offer offer : offers) {
       Contract contract = offer.contract();
@@ -124,8 +124,8 @@ public final class ContractBeans {
           .createWith(context -> create(contract, plain, CallDefaults.NONE, context))
           .destroyWith((proxy, context) -> ContractHandler.close(proxy));
     }
-    for (int i = 0; i < custom.wanted().size(); i++) {
-      CustomCalls.Wanted wanted = custom.wanted().get(i);
+    for (int i = 0; i < overrides.wanted().size(); i++) {
+      CallOverrides.Wanted wanted = overrides.wanted().get(i);
       if (wanted.type() == Cluster.class) {
         event.addBean(
             new CallDefaultsBean(
@@ -185,7 +185,8 @@ public final class ContractBeans {
       manager
           .resolveDecorators(
               Set.of(offer.contract().beanType()),
-              Stream.concat(offer.qualifiers().stream(), Stream.of(ForDispatcher.Literal.INSTANCE))
+              Stream.concat(
+                      offer.qualifiers().stream(), Stream.of(HandlerInstance.Literal.INSTANCE))
                   .toArray(Annotation[]::new))
           .forEach(
               decorator ->

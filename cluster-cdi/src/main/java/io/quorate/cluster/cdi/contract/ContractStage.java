@@ -24,16 +24,16 @@ final class ContractStage extends CompletableFuture<@Nullable Object> {
   static CompletionStage<?> of(
       ContractOperation operation, CompletableFuture<?> reply, @Nullable Executor executor) {
     ContractStage stage = new ContractStage(operation, reply);
-    BiConsumer<@Nullable Object, @Nullable Throwable> told = stage::told;
+    BiConsumer<@Nullable Object, @Nullable Throwable> onReply = stage::onReply;
     if (executor == null) {
-      reply.whenComplete(told);
+      reply.whenComplete(onReply);
     } else {
-      reply.whenCompleteAsync(told, executor);
+      reply.whenCompleteAsync(onReply, executor);
     }
     return stage;
   }
 
-  private void told(@Nullable Object value, @Nullable Throwable failure) {
+  private void onReply(@Nullable Object value, @Nullable Throwable failure) {
     if (failure == null) {
       complete(value);
     } else {

@@ -82,7 +82,7 @@ public final class HandlerBeans {
         .configureAnnotatedType()
         .remove(isQualifier.or(Typed.class::isInstance))
         .add(Typed.Literal.of(visible))
-        .add(ForDispatcher.Literal.INSTANCE);
+        .add(HandlerInstance.Literal.INSTANCE);
     if (!type.isAnnotationPresent(ClusterHandler.class)) {
       annotation(type.getJavaClass()).ifPresent(event.configureAnnotatedType()::add);
     }
@@ -97,7 +97,7 @@ public final class HandlerBeans {
     event
         .configureBeanAttributes()
         .types(visible(bean.getTypes()).toArray(Type[]::new))
-        .qualifiers(ForDispatcher.Literal.INSTANCE, Any.Literal.INSTANCE)
+        .qualifiers(HandlerInstance.Literal.INSTANCE, Any.Literal.INSTANCE)
         .name(null)
         .scope(bean.getScope() == Dependent.class ? ApplicationScoped.class : bean.getScope());
   }

@@ -43,7 +43,7 @@ public final class InjectedHandlers {
             + " or Cluster");
     if (type.equals(point.getType())) {
       // Satisfied for now, so that the container goes on to where all problems are reported.
-      event.configureInjectionPoint().qualifiers(ForDispatcher.Literal.INSTANCE);
+      event.configureInjectionPoint().qualifiers(HandlerInstance.Literal.INSTANCE);
     }
   }
 }

@@ -8,14 +8,14 @@ import java.util.Map;
 import org.eclipse.microprofile.health.HealthCheckResponse;
 import org.eclipse.microprofile.health.HealthCheckResponseBuilder;
 
-/** Says findings in MicroProfile Health's words. */
+/** Converts results to responses of MicroProfile Health. */
 final class Answers {
   private Answers() {}
 
   /** The answer of the check of this name. */
-  static HealthCheckResponse answer(String name, Finding finding) {
-    HealthCheckResponseBuilder builder = HealthCheckResponse.named(name).status(finding.up());
-    for (Map.Entry<String, Object> entry : finding.data().entrySet()) {
+  static HealthCheckResponse answer(String name, HealthResult result) {
+    HealthCheckResponseBuilder builder = HealthCheckResponse.named(name).status(result.up());
+    for (Map.Entry<String, Object> entry : result.data().entrySet()) {
       if (entry.getValue() instanceof Long number) {
         builder.withData(entry.getKey(), number);
       } else if (entry.getValue() instanceof Boolean flag) {
@@ -24,8 +24,8 @@ final class Answers {
         builder.withData(entry.getKey(), entry.getValue().toString());
       }
     }
-    if (!finding.up()) {
-      builder.withData("reasons", String.join("; ", finding.reasons()));
+    if (!result.up()) {
+      builder.withData("reasons", String.join("; ", result.reasons()));
     }
     return builder.build();
   }

@@ -22,21 +22,21 @@ import org.jspecify.annotations.Nullable;
 public class NodeLivenessCheck implements HealthCheck {
   static final String NAME = "quorate-live";
 
-  private final @Nullable NodeCheckup checkup;
+  private final @Nullable HealthEvaluator evaluator;
 
   /** For the container's proxies. */
   protected NodeLivenessCheck() {
-    this.checkup = null;
+    this.evaluator = null;
   }
 
   /** Looks at this node. */
   @Inject
   public NodeLivenessCheck(ApplicationNode node) {
-    this.checkup = new NodeCheckup(node);
+    this.evaluator = new HealthEvaluator(node);
   }
 
   @Override
   public HealthCheckResponse call() {
-    return Answers.answer(NAME, Objects.requireNonNull(checkup).liveness());
+    return Answers.answer(NAME, Objects.requireNonNull(evaluator).liveness());
   }
 }

@@ -22,21 +22,21 @@ import org.jspecify.annotations.Nullable;
 public class NodeStartupCheck implements HealthCheck {
   static final String NAME = "quorate-started";
 
-  private final @Nullable NodeCheckup checkup;
+  private final @Nullable HealthEvaluator evaluator;
 
   /** For the container's proxies. */
   protected NodeStartupCheck() {
-    this.checkup = null;
+    this.evaluator = null;
   }
 
   /** Looks at this node. */
   @Inject
   public NodeStartupCheck(ApplicationNode node) {
-    this.checkup = new NodeCheckup(node);
+    this.evaluator = new HealthEvaluator(node);
   }
 
   @Override
   public HealthCheckResponse call() {
-    return Answers.answer(NAME, Objects.requireNonNull(checkup).startup());
+    return Answers.answer(NAME, Objects.requireNonNull(evaluator).startup());
   }
 }

@@ -6,91 +6,13 @@ package io.quorate.cluster.cli.doctor;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import jakarta.json.Json;
-import jakarta.json.JsonObject;
-import jakarta.json.JsonObjectBuilder;
-import java.io.StringReader;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** What is found where a live cluster is hard to bring there. */
-class ChecksTest {
-  private final List<Patient> patients = new ArrayList<>();
-
-  private void member(String id, String state, JsonObjectBuilder facts, long offsetMillis) {
-    member(id, "voter", state, facts, offsetMillis);
-  }
-
-  private void member(
-      String id, String suffrage, String state, JsonObjectBuilder facts, long offsetMillis) {
-    patients.add(
-        new Patient(
-            told(id, suffrage, state),
-            List.of(),
-            Optional.of(well(id).addAll(facts).build()),
-            "",
-            offsetMillis,
-            0));
-  }
-
-  private static JsonObject told(String id, String suffrage, String state) {
-    return Json.createObjectBuilder()
-        .add("id", id)
-        .add("suffrage", suffrage)
-        .add("state", state)
-        .add("addr", id + ":9520")
-        .build();
-  }
-
-  private void silent(String id, String suffrage, String state, String silence) {
-    patients.add(Patient.silent(told(id, suffrage, state), silence));
-  }
-
-  private void late(String id, JsonObjectBuilder facts, long afterMillis) {
-    patients.add(
-        new Patient(
-            told(id, "voter", "alive"),
-            List.of(),
-            Optional.of(well(id).addAll(facts).build()),
-            "",
-            0,
-            TimeUnit.MILLISECONDS.toNanos(afterMillis)));
-  }
-
-  private static JsonObjectBuilder well(String id) {
-    return Json.createObjectBuilder()
-        .add("id", id)
-        .add("configured", true)
-        .add("leaderId", "n1")
-        .add("version", "1.0")
-        .add("featureLevel", 4)
-        .add("maxFeatureLevel", 4)
-        .add("commitIndex", 5000)
-        .add("appliedIndex", 5000)
-        .add("diskFreeBytes", 4000L << 20)
-        .add("diskMinBytes", 1000L << 20);
-  }
-
-  private List<String> found(String check) {
-    return new Checks("n1", patients)
-        .run().stream()
-            .filter(finding -> finding.check().equals(check))
-            .map(finding -> finding.severity() + " " + finding.text())
-            .toList();
-  }
-
-  private static JsonObjectBuilder facts(String json) {
-    try (var reader = Json.createReader(new StringReader(json.replace('\'', '"')))) {
-      JsonObject object = reader.readObject();
-      return Json.createObjectBuilder(object);
-    }
-  }
-
+class ChecksTest extends ChecksFixture {
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',
@@ -132,73 +54,6 @@ class ChecksTest {
     assertEquals(finding, found(check).getFirst());
   }
 
-  @Test
-  void wipedVoters_areNoneThatAreThere() {
-    for (String id : List.of("n1", "n2", "n3")) {
-      member(id, "alive", facts("{}"), 0);
-    }
-    for (String id : List.of("n4", "n5")) {
-      member(id, "absent", facts("{'configured':false,'leaderId':''}"), 0);
-    }
-    assertEquals(
-        List.of(
-            "WARN 3 of 5 voters are there: none may fail; add voters, or bring the others back"),
-        found("quorum"));
-    assertEquals(
-        "FAIL n4 is there with other storage than the configured one and takes no part: see"
-            + " autopilot, or with quorate.join=manual leave and then join it",
-        found("storage").getFirst());
-    assertEquals(2, found("storage").size());
-  }
-
-  @Test
-  void nodeWithoutConfiguration_saysNothingOfTheQuorum() {
-    member("n1", "none", "alive", facts("{'configured':false,'leaderId':''}"), 0);
-    assertEquals(
-        List.of(
-            "FAIL n1 knows no configuration, and not which nodes vote: form a cluster, or join it"
-                + " to one"),
-        found("quorum"));
-    member("n2", "none", "alive", facts("{}"), 0);
-    assertEquals(
-        List.of(
-            "WARN n1 knows no configuration, and not which nodes vote: ask a member, such as n2, or"
-                + " join it to the cluster"),
-        found("quorum"));
-  }
-
-  @Test
-  void nodeThatFormedAClusterOfItsOwn_isNamed() {
-    member("n1", "absent", facts("{'clusterId':'b'}"), 0);
-    member("n2", "alive", facts("{'clusterId':'a','leaderId':'n2'}"), 0);
-    member("n3", "alive", facts("{'clusterId':'a','leaderId':'n2'}"), 0);
-    member("n4", "none", "alive", facts("{'clusterId':'','configured':false}"), 0);
-    assertEquals(
-        List.of(
-            "FAIL n1 belongs to another cluster (id b) than n2, n3 (id a): probably started anew"
-                + " with bootstrap on an empty disk; unless what is there is needed: stop it,"
-                + " remove --bootstrap (quorate.bootstrap), empty its data directory, and start it"
-                + " again to join"),
-        found("cluster"));
-    assertEquals(
-        List.of("WARN nodes name different leaders [n1, n2]: they belong to different clusters"),
-        found("leader"));
-  }
-
-  @Test
-  void clustersOfTheSameSize_areBothNamed() {
-    member("n1", "alive", facts("{'clusterId':'a'}"), 0);
-    assertEquals(List.of(), found("cluster"));
-    member("n2", "alive", facts("{'clusterId':'b'}"), 0);
-    assertEquals(
-        List.of(
-            "FAIL n1 (id a) and n2 (id b) belong to different clusters: probably started anew with"
-                + " bootstrap on an empty disk; of those whose data is not needed: stop it, remove"
-                + " --bootstrap (quorate.bootstrap), empty its data directory, and start it again"
-                + " to join"),
-        found("cluster"));
-  }
-
   @ParameterizedTest
   @CsvSource({"999, OK", "-999, OK", "1000, WARN", "-29999, WARN", "30000, FAIL", "-30000, FAIL"})
   void clocks_areCompared(long offset, String severity) {
@@ -210,45 +65,6 @@ class ChecksTest {
   void nodeWithoutCertificate_isNotJudgedByOne() {
     member("n1", "alive", facts("{}"), 0);
     assertEquals(List.of(), found("certificates"));
-  }
-
-  @Test
-  void configuredNodeThatDoesNotAnswer_isAFailure_andOneThatOnlyWatchesIsNone() {
-    String silence = "n2:17946: the node's certificate has expired";
-    member("n1", "alive", facts("{}"), 0);
-    silent("n2", "voter", "alive", silence);
-    silent("n3", "listener", "alive", "it has no management address");
-    silent("watcher", "none", "alive", "gone");
-    assertEquals(
-        List.of(
-            "OK n1 answers on all ports",
-            "FAIL n2 did not tell its state: " + silence,
-            "FAIL n3 did not tell its state: it has no management address",
-            "WARN watcher did not tell its state: gone"),
-        found("ports"));
-  }
-
-  @Test
-  void closedPorts_areNamedInOneLine() {
-    silent("n1", "voter", "alive", "");
-    patients.set(0, patients.getFirst().closed(List.of("raft")));
-    assertEquals(
-        List.of(
-            "FAIL n1 cannot be reached at raft n1:9520: is it running, and does a firewall let"
-                + " these ports through?"),
-        found("ports"));
-  }
-
-  @Test
-  void configuredNodeThatAnswersUs_andIsNotSeen_isAFailure() {
-    member("n1", "alive", facts("{}"), 0);
-    member("n2", "absent", facts("{}"), 0);
-    member("watcher", "none", "absent", facts("{'configured':false}"), 0);
-    assertEquals(
-        List.of(
-            "FAIL n2 answers, and n1 does not see it as a member: do they reach each other's"
-                + " membership ports, and take each other's certificates? Look at the log of both"),
-        found("membership"));
   }
 
   @Test

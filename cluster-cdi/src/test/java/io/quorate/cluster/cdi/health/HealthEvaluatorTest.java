@@ -24,13 +24,13 @@ import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
 /** What the checks say while there is no node to look at, and what they pass on of one. */
-class NodeCheckupTest {
+class HealthEvaluatorTest {
   private final Map<String, String> said = new HashMap<>();
   private NodePhase phase = NodePhase.STARTING;
   private Optional<Cluster> cluster = Optional.empty();
 
-  private final NodeCheckup checkup =
-      new NodeCheckup(
+  private final HealthEvaluator evaluator =
+      new HealthEvaluator(
           new ApplicationNode() {
             @Override
             public Optional<Cluster> cluster() {
@@ -57,37 +57,37 @@ class NodeCheckupTest {
 
   @Test
   void startingNode_isAliveAndNeitherReadyNorStarted() {
-    assertTrue(checkup.liveness().up());
-    assertEquals(List.of("the node is not started yet"), checkup.readiness().reasons());
-    assertEquals(List.of("the node is not started yet"), checkup.startup().reasons());
-    assertEquals(Map.of("phase", "starting"), checkup.startup().data());
+    assertTrue(evaluator.liveness().up());
+    assertEquals(List.of("the node is not started yet"), evaluator.readiness().reasons());
+    assertEquals(List.of("the node is not started yet"), evaluator.startup().reasons());
+    assertEquals(Map.of("phase", "starting"), evaluator.startup().data());
   }
 
   @Test
   void failedNode_isDownEverywhere_andSaysWhy() {
     phase = NodePhase.FAILED;
     List<String> why = List.of("the node could not be started: port 9520 is taken");
-    assertEquals(why, checkup.liveness().reasons());
-    assertEquals(why, checkup.readiness().reasons());
-    assertEquals(why, checkup.startup().reasons());
+    assertEquals(why, evaluator.liveness().reasons());
+    assertEquals(why, evaluator.readiness().reasons());
+    assertEquals(why, evaluator.startup().reasons());
   }
 
   @Test
   void stoppedNode_isOnlyTakenOutOfService() {
     phase = NodePhase.STOPPED;
-    assertTrue(checkup.liveness().up());
-    assertEquals(List.of("the node is stopped"), checkup.readiness().reasons());
-    assertTrue(checkup.startup().up());
+    assertTrue(evaluator.liveness().up());
+    assertEquals(List.of("the node is stopped"), evaluator.readiness().reasons());
+    assertTrue(evaluator.startup().up());
   }
 
   @Test
   void endOfTheCertificate_isAWarningOfReadiness_andNothingElseIs() {
     String soon = "the certificate expires at 2026-12-01T00:00:00Z; replace quorate.tls.cert";
     cluster = Optional.of(leaderThatWarns(List.of("n2 is configured and not seen", soon)));
-    assertTrue(checkup.readiness().up());
-    assertEquals(soon, checkup.readiness().data().get("warnings"));
-    assertFalse(checkup.liveness().data().containsKey("warnings"));
-    assertFalse(checkup.startup().data().containsKey("warnings"));
+    assertTrue(evaluator.readiness().up());
+    assertEquals(soon, evaluator.readiness().data().get("warnings"));
+    assertFalse(evaluator.liveness().data().containsKey("warnings"));
+    assertFalse(evaluator.startup().data().containsKey("warnings"));
   }
 
   private static Cluster leaderThatWarns(List<String> warnings) {
@@ -121,9 +121,10 @@ class NodeCheckupTest {
   @Test
   void disabledNode_isUp_andSaysThatItIsOff() {
     phase = NodePhase.DISABLED;
-    for (Finding finding : List.of(checkup.liveness(), checkup.readiness(), checkup.startup())) {
-      assertTrue(finding.up());
-      assertEquals(Map.of("enabled", false), finding.data());
+    for (HealthResult result :
+        List.of(evaluator.liveness(), evaluator.readiness(), evaluator.startup())) {
+      assertTrue(result.up());
+      assertEquals(Map.of("enabled", false), result.data());
     }
   }
 
@@ -131,12 +132,12 @@ class NodeCheckupTest {
   void eachCheck_canBeSwitchedOff_withoutTheOthers() {
     phase = NodePhase.FAILED;
     said.put(ConfigKeys.HEALTH_LIVENESS.name(), "false");
-    assertEquals(Map.of("enabled", false), checkup.liveness().data());
-    assertFalse(checkup.readiness().up());
+    assertEquals(Map.of("enabled", false), evaluator.liveness().data());
+    assertFalse(evaluator.readiness().up());
     said.put(ConfigKeys.HEALTH_READINESS.name(), "false");
-    assertTrue(checkup.readiness().up());
-    assertFalse(checkup.startup().up());
+    assertTrue(evaluator.readiness().up());
+    assertFalse(evaluator.startup().up());
     said.put(ConfigKeys.HEALTH_STARTUP.name(), "false");
-    assertTrue(checkup.startup().up());
+    assertTrue(evaluator.startup().up());
   }
 }

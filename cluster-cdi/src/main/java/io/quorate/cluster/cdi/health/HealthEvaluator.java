@@ -18,33 +18,33 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Looks at the application's node for the health checks. Knows no type of MicroProfile Health.
+ * Evaluates the application's node for the health checks. Knows no type of MicroProfile Health.
  *
  * <p>Liveness and startup answer for the process alone: restarting it is what a platform does when
  * they are down, and that brings back neither a quorum nor a missing join. Readiness answers for
  * the node's part in the cluster. Waits for nothing; safe for use from any thread.
  */
-final class NodeCheckup {
+final class HealthEvaluator {
   private static final String NOT_STARTED = "the node is not started yet";
 
   private final ApplicationNode node;
   private @Nullable NodeHealth health;
 
-  NodeCheckup(ApplicationNode node) {
+  HealthEvaluator(ApplicationNode node) {
     this.node = node;
   }
 
   /** Whether the process can make progress. */
-  Finding liveness() {
-    return look(
+  HealthResult liveness() {
+    return evaluate(
         ConfigKeys.HEALTH_LIVENESS,
         phase -> phase == NodePhase.FAILED ? List.of(failure()) : List.of(),
-        (judge, status) -> Finding.ofNode(judge.liveness(status), status));
+        (judge, status) -> HealthResult.ofNode(judge.liveness(status), status));
   }
 
   /** Whether this node should be given work. */
-  Finding readiness() {
-    return look(
+  HealthResult readiness() {
+    return evaluate(
         ConfigKeys.HEALTH_READINESS,
         phase ->
             switch (phase) {
@@ -53,12 +53,13 @@ final class NodeCheckup {
               default -> List.of(NOT_STARTED);
             },
         (judge, status) ->
-            Finding.ofNode(judge.readiness(status), status).warning(NodeHealth.warnings(status)));
+            HealthResult.ofNode(judge.readiness(status), status)
+                .warning(NodeHealth.warnings(status)));
   }
 
   /** Whether the node has been started: its storage is open and its ports are bound. */
-  Finding startup() {
-    return look(
+  HealthResult startup() {
+    return evaluate(
         ConfigKeys.HEALTH_STARTUP,
         phase ->
             switch (phase) {
@@ -66,20 +67,20 @@ final class NodeCheckup {
               case STARTING -> List.of(NOT_STARTED);
               default -> List.of();
             },
-        (judge, status) -> Finding.ofNode(List.of(), status));
+        (judge, status) -> HealthResult.ofNode(List.of(), status));
   }
 
-  private Finding look(
+  private HealthResult evaluate(
       ConfigKey<Boolean> enabled,
       Function<NodePhase, List<String>> without,
-      BiFunction<NodeHealth, ClusterStatus, Finding> within) {
+      BiFunction<NodeHealth, ClusterStatus, HealthResult> within) {
     NodePhase phase = node.phase();
     if (phase == NodePhase.DISABLED || !node.config(enabled)) {
-      return Finding.switchedOff();
+      return HealthResult.switchedOff();
     }
     Optional<Cluster> cluster = node.cluster();
     if (cluster.isEmpty()) {
-      return Finding.withoutNode(without.apply(phase), phase);
+      return HealthResult.withoutNode(without.apply(phase), phase);
     }
     return within.apply(health(cluster.get()), cluster.get().status());
   }

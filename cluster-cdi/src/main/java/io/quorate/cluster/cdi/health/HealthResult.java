@@ -13,13 +13,13 @@ import java.util.Locale;
 import java.util.Map;
 
 /**
- * What a check says: up when there are no reasons against it.
+ * The result of a health check: up when there are no reasons against it.
  *
  * @param reasons why it is down, in sentences
  * @param data what a reader of the answer wants to know beside, texts and whole numbers and flags
  */
-record Finding(List<String> reasons, Map<String, Object> data) {
-  Finding {
+record HealthResult(List<String> reasons, Map<String, Object> data) {
+  HealthResult {
     reasons = List.copyOf(reasons);
     data = new LinkedHashMap<>(data);
   }
@@ -29,33 +29,33 @@ record Finding(List<String> reasons, Map<String, Object> data) {
   }
 
   /** Up, because nothing is asked of it. */
-  static Finding switchedOff() {
-    return new Finding(List.of(), Map.of("enabled", false));
+  static HealthResult switchedOff() {
+    return new HealthResult(List.of(), Map.of("enabled", false));
   }
 
   /** There is no node to look at yet, or no longer. */
-  static Finding withoutNode(List<String> reasons, NodePhase phase) {
-    return new Finding(reasons, Map.of("phase", phase.name().toLowerCase(Locale.ROOT)));
+  static HealthResult withoutNode(List<String> reasons, NodePhase phase) {
+    return new HealthResult(reasons, Map.of("phase", phase.name().toLowerCase(Locale.ROOT)));
   }
 
   /** As a node sees itself. */
-  static Finding ofNode(List<String> reasons, ClusterStatus status) {
+  static HealthResult ofNode(List<String> reasons, ClusterStatus status) {
     Map<String, Object> data = new LinkedHashMap<>();
     data.put("node", status.nodeId());
     data.put("role", status.role().name().toLowerCase(Locale.ROOT));
     data.put("term", status.term());
     status.leaderId().ifPresent(leader -> data.put("leader", leader));
     data.put("lag", NodeHealth.lag(status));
-    return new Finding(reasons, data);
+    return new HealthResult(reasons, data);
   }
 
   /** With what somebody should see to, if there is anything. */
-  Finding warning(List<String> warnings) {
+  HealthResult warning(List<String> warnings) {
     if (warnings.isEmpty()) {
       return this;
     }
     Map<String, Object> more = new LinkedHashMap<>(data);
     more.put("warnings", String.join("; ", warnings));
-    return new Finding(reasons, more);
+    return new HealthResult(reasons, more);
   }
 }

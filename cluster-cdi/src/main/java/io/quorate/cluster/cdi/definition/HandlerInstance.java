@@ -18,9 +18,9 @@ import java.lang.annotation.Target;
 @Qualifier
 @Retention(RetentionPolicy.RUNTIME)
 @Target({ElementType.TYPE, ElementType.FIELD, ElementType.PARAMETER})
-public @interface ForDispatcher {
+public @interface HandlerInstance {
   /** The annotation as an object. */
-  final class Literal extends AnnotationLiteral<ForDispatcher> implements ForDispatcher {
+  final class Literal extends AnnotationLiteral<HandlerInstance> implements HandlerInstance {
     private static final long serialVersionUID = 1L;
 
     /** The one value. */

@@ -18,8 +18,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 
-/** Collects the injection points that say how calls through them go. */
-public final class CustomCalls {
+/** Collects the injection points that override the deadline or consistency of their calls. */
+public final class CallOverrides {
   /** One combination of what is injected and what is said of its calls. */
   record Wanted(Type type, Set<Annotation> qualifiers, CallDefaults defaults) {}
 
@@ -27,7 +27,7 @@ public final class CustomCalls {
   private final List<Wanted> wanted = new ArrayList<>();
 
   /** Adds what is wrong to the problems. */
-  public CustomCalls(BeanProblems problems) {
+  public CallOverrides(BeanProblems problems) {
     this.problems = problems;
   }
 

@@ -27,15 +27,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Starts a node with the instances of the handler beans. */
-final class HandlersStarter {
-  private static final Logger LOG = LoggerFactory.getLogger(HandlersStarter.class);
+final class NodeStarter {
+  private static final Logger LOG = LoggerFactory.getLogger(NodeStarter.class);
 
   private final BeanManager manager;
   private final List<HandlerBean> handlers;
   private final ClassLoader application;
   private Optional<ContainerScope> scope = Optional.empty();
 
-  HandlersStarter(BeanManager manager, List<HandlerBean> handlers, ClassLoader application) {
+  NodeStarter(BeanManager manager, List<HandlerBean> handlers, ClassLoader application) {
     this.manager = manager;
     this.handlers = handlers;
     this.application = application;
