@@ -4,8 +4,8 @@
  */
 package io.quorate.cluster.impl;
 
-import static io.quorate.cluster.impl.TestCluster.get;
-import static io.quorate.cluster.impl.TestCluster.total;
+import static io.quorate.cluster.impl.testing.TestCluster.get;
+import static io.quorate.cluster.impl.testing.TestCluster.total;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -14,6 +14,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.quorate.cluster.Cluster;
 import io.quorate.cluster.HandlerException;
 import io.quorate.cluster.ReadConsistency;
+import io.quorate.cluster.impl.testing.Counter;
+import io.quorate.cluster.impl.testing.TestCluster;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -4,7 +4,7 @@
  */
 package io.quorate.cluster.impl;
 
-import static io.quorate.cluster.impl.TestCluster.get;
+import static io.quorate.cluster.impl.testing.TestCluster.get;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertSame;
@@ -22,6 +22,8 @@ import io.quorate.cluster.event.LeadershipLost;
 import io.quorate.cluster.event.MemberFailed;
 import io.quorate.cluster.event.MemberJoined;
 import io.quorate.cluster.event.MemberLeft;
+import io.quorate.cluster.impl.testing.Counter;
+import io.quorate.cluster.impl.testing.TestCluster;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;

@@ -8,7 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.cluster.HostPort;
-import io.quorate.cluster.impl.LogLines;
+import io.quorate.cluster.impl.testing.LogLines;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.AbstractExecutorService;

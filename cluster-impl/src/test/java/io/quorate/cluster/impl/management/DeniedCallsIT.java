@@ -8,8 +8,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.cluster.ClusterConfig;
-import io.quorate.cluster.impl.LogLines;
 import io.quorate.cluster.impl.security.Access;
+import io.quorate.cluster.impl.testing.LogLines;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;

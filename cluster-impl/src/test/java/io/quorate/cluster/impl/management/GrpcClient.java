@@ -12,7 +12,7 @@ import io.grpc.ManagedChannel;
 import io.grpc.Metadata;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
-import io.quorate.cluster.impl.PatientChannel;
+import io.quorate.cluster.impl.testing.PatientChannel;
 import io.quorate.cluster.v1.ManagementGrpc;
 import io.quorate.cluster.v1.WriteRequest;
 import java.time.Duration;

@@ -20,7 +20,7 @@ import io.quorate.cluster.HandlerException;
 import io.quorate.cluster.NotCommittedException;
 import io.quorate.cluster.OutcomeUnknownException;
 import io.quorate.cluster.ReadConsistency;
-import io.quorate.cluster.impl.LogLines;
+import io.quorate.cluster.impl.testing.LogLines;
 import io.quorate.cluster.v1.Consistency;
 import io.quorate.cluster.v1.GetStatusRequest;
 import io.quorate.cluster.v1.GetStatusResponse;

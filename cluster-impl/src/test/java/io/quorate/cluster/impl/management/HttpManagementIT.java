@@ -12,7 +12,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.cluster.ClusterStartException;
 import io.quorate.cluster.HandlerException;
-import io.quorate.cluster.impl.LogLines;
+import io.quorate.cluster.impl.testing.LogLines;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;

@@ -15,7 +15,7 @@ import io.grpc.StatusRuntimeException;
 import io.grpc.health.v1.HealthCheckRequest;
 import io.grpc.health.v1.HealthCheckResponse.ServingStatus;
 import io.grpc.health.v1.HealthGrpc;
-import io.quorate.cluster.impl.PatientChannel;
+import io.quorate.cluster.impl.testing.PatientChannel;
 import io.quorate.cluster.v1.AckRequest;
 import io.quorate.cluster.v1.ReplicationGrpc;
 import io.quorate.cluster.v1.Start;

@@ -9,7 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.cluster.ClusterConfig;
-import io.quorate.cluster.impl.LogLines;
+import io.quorate.cluster.impl.testing.LogLines;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;

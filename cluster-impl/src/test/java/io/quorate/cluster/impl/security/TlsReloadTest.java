@@ -7,7 +7,7 @@ package io.quorate.cluster.impl.security;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.quorate.cluster.impl.LogLines;
+import io.quorate.cluster.impl.testing.LogLines;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Clock;

@@ -1,0 +1,48 @@
+/*
+ * Copyright 2026 The Quorate Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.quorate.cluster.impl.discovery;
+
+import static io.quorate.cluster.impl.testing.TestCluster.get;
+import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.quorate.cluster.Cluster;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** A bootstrap node forms no cluster while its seeds may belong to one. */
+class SeedDiscoveryIT extends DiscoveryClusterFixture {
+  /**
+   * As where its disk was replaced while the name server is down, and its second seed is in a
+   * cluster: whether the name exists is not known, or denied for the moment.
+   */
+  @Test
+  void bootstrapNode_thatCannotLookItsSeedsUp_formsNone() throws Exception {
+    cluster.start(
+        "n1",
+        builder ->
+            builder
+                .bootstrap(true)
+                .config("quorate.membership.seeds", address("n1") + ",n2.invalid:7946"));
+    awaitNoCluster("n2.invalid:7946");
+    awaitWarning("n1", "mend DNS, or take it out of quorate.membership.seeds");
+  }
+
+  /** A cluster that was seen exists, though its members are out of sight. */
+  @Test
+  void bootstrapNode_thatHasSeenACluster_formsNoneWhenThatIsGone() throws Exception {
+    cluster.set("quorate.membership.seeds", address("n1") + "," + address("n2"));
+    cluster.start("n2", builder -> builder.bootstrap(true));
+    get(cluster.node("n2").ready());
+    Cluster first = cluster.start("n1", builder -> builder.bootstrap(true));
+    await().atMost(SOON).until(() -> members(first).equals(List.of("n1", "n2")));
+    cluster.stop("n2");
+    await().atMost(SOON).until(() -> members(first).equals(List.of("n1")));
+    awaitNoCluster("n1 is not in the configuration");
+    get(cluster.start("n2").ready());
+    cluster.join("n2", "n1");
+    assertEquals(cluster.node("n2").status().clusterId(), first.status().clusterId());
+  }
+}

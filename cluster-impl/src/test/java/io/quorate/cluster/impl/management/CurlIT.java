@@ -1,0 +1,77 @@
+/*
+ * Copyright 2026 The Quorate Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.quorate.cluster.impl.management;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.quorate.cluster.impl.testing.Counter;
+import io.quorate.cluster.impl.testing.TestCertificates;
+import io.quorate.cluster.impl.testing.TestCluster;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The management port as people ask it by hand, in every version of HTTP. Needs curl. */
+class CurlIT {
+  private static final String ADD = "{\"op\":\"add\",\"data\":\"MQ==\"}";
+
+  @TempDir Path directory;
+
+  /** The answer, its status and its version of HTTP. */
+  private static String curl(List<String> options, String version, String url) throws Exception {
+    List<String> command = new ArrayList<>(List.of("curl", "--silent", "--show-error", version));
+    command.addAll(options);
+    command.addAll(List.of("--data", ADD, "--write-out", " %{http_code} %{http_version}", url));
+    Process curl = new ProcessBuilder(command).redirectErrorStream(true).start();
+    try {
+      String said = new String(curl.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+      assertTrue(curl.waitFor(30, TimeUnit.SECONDS), "curl did not end");
+      return said;
+    } finally {
+      curl.destroyForcibly();
+    }
+  }
+
+  private static String added(String base64, String version) {
+    return "{\"data\":\"" + base64 + "\"} 200 " + version;
+  }
+
+  @Test
+  void inTheClear() throws Exception {
+    try (TestCluster cluster = new TestCluster(directory, Counter::new).form(1)) {
+      String url = "http://127.0.0.1:" + cluster.ports("n1")[2] + "/appwrite";
+      assertEquals(added("MQ==", "1.1"), curl(List.of(), "--http1.0", url));
+      assertEquals(added("Mg==", "1.1"), curl(List.of(), "--http1.1", url));
+      assertEquals(added("Mw==", "1.1"), curl(List.of(), "--http2", url));
+      assertEquals(added("NA==", "2"), curl(List.of(), "--http2-prior-knowledge", url));
+    }
+  }
+
+  @Test
+  void withTls() throws Exception {
+    try (TestCluster cluster = new TestCluster(directory, Counter::new)) {
+      TestCertificates certificates =
+          new TestCertificates(directory.resolve("pki"), cluster.name());
+      certificates.issue("n1");
+      certificates.client("ann");
+      cluster.secure(certificates).set("quorate.security.writers", "ann").form(1);
+      List<String> shown =
+          List.of(
+              "--cacert", certificates.ca().toString(),
+              "--cert", certificates.cert("ann").toString(),
+              "--key", certificates.key("ann").toString());
+      String url = "https://127.0.0.1:" + cluster.ports("n1")[2] + "/appwrite";
+      assertEquals(added("MQ==", "1.1"), curl(shown, "--http1.0", url));
+      assertEquals(added("Mg==", "1.1"), curl(shown, "--http1.1", url));
+      assertEquals(added("Mw==", "2"), curl(shown, "--http2", url));
+      assertEquals(added("NA==", "2"), curl(shown, "--http2-prior-knowledge", url));
+    }
+  }
+}

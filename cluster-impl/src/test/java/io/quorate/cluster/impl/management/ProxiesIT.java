@@ -1,0 +1,181 @@
+/*
+ * Copyright 2026 The Quorate Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.quorate.cluster.impl.management;
+
+import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.google.protobuf.ByteString;
+import io.grpc.ManagedChannel;
+import io.quorate.cluster.impl.testing.Counter;
+import io.quorate.cluster.impl.testing.PatientChannel;
+import io.quorate.cluster.impl.testing.TestCluster;
+import io.quorate.cluster.v1.ManagementGrpc;
+import io.quorate.cluster.v1.WriteRequest;
+import io.quorate.examples.driver.process.Ports;
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The management port behind proxies, with the settings that these have by themselves. */
+class ProxiesIT {
+  /** HTTP/1.0 to the node, and HTTP/2 for gRPC. */
+  private static final String NGINX =
+      """
+      daemon off;
+      master_process off;
+      pid %1$s/pid;
+      error_log stderr;
+      events {}
+      http {
+        access_log off;
+        client_body_temp_path %1$s/body;
+        proxy_temp_path %1$s/proxy;
+        fastcgi_temp_path %1$s/fastcgi;
+        uwsgi_temp_path %1$s/uwsgi;
+        scgi_temp_path %1$s/scgi;
+        server {
+          listen 127.0.0.1:%2$d;
+          location / { proxy_pass http://127.0.0.1:%4$d; }
+        }
+        server {
+          listen 127.0.0.1:%3$d http2;
+          location / { grpc_pass grpc://127.0.0.1:%4$d; }
+        }
+      }
+      """;
+
+  /** A node whose check fails would get no requests. */
+  private static final String HAPROXY =
+      """
+      defaults
+        mode http
+        timeout connect 5s
+        timeout client 30s
+        timeout server 30s
+      frontend http
+        bind 127.0.0.1:%2$d
+        default_backend http
+      backend http
+        option httpchk GET /readyz
+        server n1 127.0.0.1:%4$d check inter 100ms
+      frontend grpc
+        bind 127.0.0.1:%3$d proto h2
+        default_backend grpc
+      backend grpc
+        server n1 127.0.0.1:%4$d proto h2
+      """;
+
+  @TempDir Path directory;
+
+  @Test
+  void nginx() throws Exception {
+    assertPasses("nginx", NGINX, "-e", "stderr", "-p", directory.toString(), "-c");
+  }
+
+  @Test
+  void haproxy() throws Exception {
+    assertPasses("haproxy", HAPROXY, "-f");
+  }
+
+  private void assertPasses(String program, String text, String... options) throws Exception {
+    int http = Ports.free();
+    int grpc = Ports.free();
+    try (TestCluster cluster = new TestCluster(directory.resolve("data"), Counter::new).form(1)) {
+      Path file =
+          Files.writeString(
+              directory.resolve("configuration"),
+              text.formatted(directory, http, grpc, cluster.ports("n1")[2]));
+      ProcessBuilder builder = program(program);
+      builder.command().addAll(List.of(options));
+      builder.command().add(file.toString());
+      Path log = directory.resolve("log");
+      Process proxy = builder.redirectOutput(log.toFile()).start();
+      try {
+        await()
+            .atMost(Duration.ofSeconds(20))
+            .failFast(() -> assertTrue(proxy.isAlive(), Files.readString(log)))
+            .until(() -> status(http) == 200);
+        assertEquals("{\"data\":\"MQ==\"}", write(http));
+        assertEquals("2", call(grpc));
+      } finally {
+        proxy.destroyForcibly().waitFor();
+      }
+    }
+  }
+
+  /** That of the machine, or what ./test has unpacked. */
+  private static ProcessBuilder program(String name) {
+    Path unpacked =
+        Path.of(System.getProperty("quorate.build.dir"))
+            .resolve("../../target/proxies")
+            .normalize();
+    Path program =
+        Stream.of("/usr/sbin", "/usr/local/sbin", "/opt/homebrew/bin", unpacked + "/usr/sbin")
+            .map(folder -> Path.of(folder, name))
+            .filter(Files::isExecutable)
+            .findFirst()
+            .orElseThrow(
+                () ->
+                    new IllegalStateException(
+                        "This test needs " + name + "; on Debian and Ubuntu ./test fetches it"));
+    ProcessBuilder builder = new ProcessBuilder(new ArrayList<>(List.of(program.toString())));
+    builder.environment().put("LD_LIBRARY_PATH", unpacked.resolve("libraries").toString());
+    return builder.redirectErrorStream(true);
+  }
+
+  private static HttpRequest.Builder request(int port, String path) {
+    return HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + path))
+        .timeout(Duration.ofSeconds(20));
+  }
+
+  private static int status(int port) throws InterruptedException {
+    try (HttpClient client = HttpClient.newHttpClient()) {
+      return client.send(request(port, "/status").build(), BodyHandlers.discarding()).statusCode();
+    } catch (IOException e) {
+      return 0;
+    }
+  }
+
+  private static String write(int port) throws Exception {
+    String body = "{\"op\":\"add\",\"data\":\"MQ==\"}";
+    try (HttpClient client = HttpClient.newHttpClient()) {
+      return client
+          .send(
+              request(port, "/appwrite").POST(HttpRequest.BodyPublishers.ofString(body)).build(),
+              BodyHandlers.ofString())
+          .body();
+    }
+  }
+
+  private static String call(int port) {
+    ManagedChannel channel = PatientChannel.to(port);
+    try {
+      return ManagementGrpc.newBlockingStub(channel)
+          .withDeadlineAfter(20, TimeUnit.SECONDS)
+          .write(
+              WriteRequest.newBuilder()
+                  .setOperation("add")
+                  .setPayload(ByteString.copyFromUtf8("1"))
+                  .build())
+          .getReply()
+          .toStringUtf8();
+    } finally {
+      channel.shutdownNow();
+    }
+  }
+}

@@ -1,0 +1,77 @@
+/*
+ * Copyright 2026 The Quorate Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.quorate.cluster.impl.state;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.quorate.cluster.impl.consensus.IncompatibleNodeException;
+import io.quorate.cluster.impl.consensus.LogPosition;
+import io.quorate.cluster.impl.consensus.SnapshotImage;
+import io.quorate.cluster.impl.format.Outcome;
+import io.quorate.cluster.impl.handlers.HandlerRegistry;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import org.junit.jupiter.api.Test;
+
+/** What a snapshot carries, and which snapshots are refused. */
+class ReplicatedStateSnapshotTest extends ReplicatedStateFixture {
+  @Test
+  void snapshot_carriesStateAndSessionsAndDigest() throws Exception {
+    Outcome first = command(1_000, 1, 1, 1, APPEND);
+    byte[] saved = save();
+    long digest = replica.state.tables().digest();
+
+    Replica restored = new Replica(threads, sinks, true, null);
+    restored.state.load(new LogPosition(1, index), new ByteArrayInputStream(saved)).get();
+    assertEquals(replica.list, restored.list);
+    assertEquals(digest, restored.state.tables().digest());
+    replica = restored;
+    assertEquals(first, command(2_000, 1, 1, 1, APPEND));
+    assertEquals(1, restored.list.size());
+  }
+
+  @Test
+  void snapshotOfAHandlerThatThisNodeLacks_isRefused() throws Exception {
+    byte[] saved = save();
+    Replica other =
+        new Replica(threads, sinks, true, new HandlerRegistry(List.of(), List.of(), List.of()));
+    IncompatibleNodeException failure = refusal(IncompatibleNodeException.class, other, saved);
+    assertTrue(failure.getMessage().contains("handler \"list\""), failure.getMessage());
+  }
+
+  @Test
+  void corruptSnapshot_isRefused() throws Exception {
+    command(1_000, 1, 1, 1, APPEND);
+    byte[] saved = save();
+    saved[saved.length / 2] ^= 1;
+    Replica restored = new Replica(threads, sinks, true, null);
+    refusal(IOException.class, restored, saved);
+    IOException none =
+        assertThrows(IOException.class, () -> restored.state.capture(ReplicatedState.UNLIMITED));
+    assertTrue(none.getMessage().contains("closing"), none.getMessage());
+  }
+
+  private <E extends Exception> E refusal(Class<E> type, Replica replica, byte[] saved) {
+    CompletableFuture<?> loaded =
+        replica.state.load(new LogPosition(1, index), new ByteArrayInputStream(saved));
+    ExecutionException refusal = assertThrows(ExecutionException.class, loaded::get);
+    return assertInstanceOf(type, refusal.getCause());
+  }
+
+  private byte[] save() throws IOException {
+    ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+    try (SnapshotImage image = replica.state.capture(ReplicatedState.UNLIMITED)) {
+      image.writeTo(bytes);
+    }
+    return bytes.toByteArray();
+  }
+}

@@ -1,0 +1,57 @@
+/*
+ * Copyright 2026 The Quorate Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.quorate.cluster.impl.testing;
+
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.logging.Handler;
+import java.util.logging.Level;
+import java.util.logging.LogRecord;
+import java.util.logging.Logger;
+import java.util.logging.SimpleFormatter;
+
+/** The lines of one logger, which go nowhere else meanwhile. */
+public final class LogLines extends Handler implements AutoCloseable {
+  private final List<String> lines = new CopyOnWriteArrayList<>();
+  private final Logger logger;
+  private final Level before;
+
+  /** Listens from now on. */
+  public LogLines(String name) {
+    logger = Logger.getLogger(name);
+    before = logger.getLevel();
+    logger.setLevel(Level.ALL);
+    logger.setUseParentHandlers(false);
+    logger.addHandler(this);
+  }
+
+  /** What was logged so far. */
+  public List<String> lines() {
+    return List.copyOf(lines);
+  }
+
+  /** What was logged so far, which is forgotten. */
+  public List<String> take() {
+    List<String> taken = List.copyOf(lines);
+    lines.subList(0, taken.size()).clear();
+    return taken;
+  }
+
+  @Override
+  public void publish(LogRecord logged) {
+    String unused = String.valueOf(logged.getThrown()); // Other logs print it too.
+    lines.add(new SimpleFormatter().formatMessage(logged));
+  }
+
+  @Override
+  public void flush() {}
+
+  @Override
+  public void close() {
+    logger.removeHandler(this);
+    logger.setUseParentHandlers(true);
+    logger.setLevel(before);
+  }
+}

@@ -1,0 +1,29 @@
+/*
+ * Copyright 2026 The Quorate Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.quorate.cluster.impl.testing;
+
+import io.grpc.ManagedChannel;
+import io.grpc.okhttp.OkHttpChannelBuilder;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * A gRPC client of a port on loopback whose calls wait for a connection. Without that they fail
+ * where this process stands still for a second while it connects.
+ */
+public final class PatientChannel {
+  private static final Map<String, ?> WAIT =
+      Map.of("methodConfig", List.of(Map.of("name", List.of(Map.of()), "waitForReady", true)));
+
+  private PatientChannel() {}
+
+  /** A new one, to be closed by the caller. */
+  public static ManagedChannel to(int port) {
+    return OkHttpChannelBuilder.forAddress("127.0.0.1", port)
+        .usePlaintext()
+        .defaultServiceConfig(WAIT)
+        .build();
+  }
+}

@@ -1,0 +1,102 @@
+/*
+ * Copyright 2026 The Quorate Authors
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.quorate.cluster.impl.testing;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.List;
+
+/** A file system of its own that another program can fill. Only root can make one. */
+public final class SmallDisk implements AutoCloseable {
+  private final Path directory;
+  private final Path other;
+  private Thread filling = new Thread(() -> {});
+  private volatile boolean full;
+
+  public SmallDisk(Path directory, int mebibytes) throws IOException {
+    assumeTrue("root".equals(System.getProperty("user.name")), "only root can mount a disk");
+    this.directory = Files.createDirectories(directory);
+    this.other = directory.resolve("other-program");
+    String size = "size=" + mebibytes + "m";
+    assumeTrue(
+        run("mount", "-t", "tmpfs", "-o", size, "tmpfs", directory.toString()) == 0,
+        "a container may not let root mount one");
+  }
+
+  /** Takes all room there is, once. */
+  public void fill(Path file) throws IOException {
+    try (FileChannel channel =
+        FileChannel.open(file, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE)) {
+      while (write(channel)) {}
+    }
+  }
+
+  /** Takes all room there is, and any that becomes free. */
+  public void fill() throws IOException {
+    full = true;
+    FileChannel file =
+        FileChannel.open(other, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE);
+    while (write(file)) {}
+    filling =
+        Thread.ofPlatform()
+            .daemon()
+            .start(
+                () -> {
+                  while (full) {
+                    if (!write(file)) {
+                      Thread.onSpinWait();
+                    }
+                  }
+                  close(file);
+                });
+  }
+
+  private static void close(FileChannel file) {
+    try {
+      file.close();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  private static boolean write(FileChannel file) {
+    try {
+      return file.write(ByteBuffer.allocate(4096)) > 0;
+    } catch (IOException e) {
+      return false;
+    }
+  }
+
+  /** There is room again. */
+  public void free() throws IOException {
+    stopFilling();
+    Files.delete(other);
+  }
+
+  private void stopFilling() {
+    full = false;
+    while (filling.isAlive()) {
+      Thread.onSpinWait();
+    }
+  }
+
+  private static int run(String... command) throws IOException {
+    return new ProcessBuilder(List.of(command)).inheritIO().start().onExit().join().exitValue();
+  }
+
+  @Override
+  public void close() throws IOException {
+    stopFilling();
+    assertEquals(0, run("umount", "--lazy", directory.toString()));
+  }
+}
