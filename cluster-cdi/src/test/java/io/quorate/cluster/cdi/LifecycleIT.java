@@ -15,6 +15,7 @@ import io.quorate.cluster.Cluster;
 import io.quorate.cluster.ClusterException;
 import io.quorate.cluster.NotCommittedException;
 import io.quorate.cluster.ReadConsistency;
+import io.quorate.cluster.StatusDetails;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.context.BeforeDestroyed;
 import jakarta.enterprise.context.Dependent;
@@ -55,6 +56,10 @@ class LifecycleIT {
               .join()
               .value());
       assertTrue(cluster.status().healthy());
+      StatusDetails details = cluster.statusDetails();
+      assertTrue(details.version().orElseThrow().matches("\\d+\\.\\d+.*"), details.toString());
+      assertEquals(details.maxFeatureLevel().orElseThrow(), details.featureLevel().orElseThrow());
+      assertTrue(details.diskFreeBytes().orElseThrow() > 0);
       assertThrows(IllegalStateException.class, cluster::close);
     }
   }
@@ -87,6 +92,7 @@ class LifecycleIT {
       Cluster cluster = application.get(Cluster.class);
       assertEquals(NodePhase.DISABLED, application.get(ApplicationNode.class).phase());
       assertFalse(cluster.status().healthy());
+      assertTrue(cluster.statusDetails().featureLevel().isEmpty());
       assertTrue(cluster.status().warnings().get(0).contains("quorate.enabled=false"));
       assertRefused(application, ClusterException.Code.CANNOT_START, "quorate.enabled=false");
     }
