@@ -17,6 +17,8 @@ import java.util.Optional;
  * properties file and, as {@code QUORATE_…}, the environment.
  */
 public final class ConfigKeys {
+  // Defaults, parsers and descriptions are in the groups of the package internal.config.
+
   /** Whether the container starts the application's node. */
   public static final ConfigKey<Boolean> ENABLED = key("enabled");
 

@@ -10,6 +10,7 @@ import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
@@ -85,6 +86,16 @@ class ArchitectureTest {
   @ArchTest
   static final ArchRule partsHaveNoCycles =
       slices().matching(IMPL + ".(**)").should().beFreeOfCycles();
+
+  /** Delivery is a room of its own: it writes to the state, which holds the topics. */
+  @ArchTest
+  static final ArchRule roomsHaveNoCycles =
+      slices()
+          .matching(IMPL + ".(*)..")
+          .should()
+          .beFreeOfCycles()
+          .ignoreDependency(
+              resideInAPackage(IMPL + ".topics.delivery"), DescribedPredicate.alwaysTrue());
 
   /** The wiring knows every part, so a class that had it could reach all of them. */
   @ArchTest

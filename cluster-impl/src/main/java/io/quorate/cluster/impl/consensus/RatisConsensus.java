@@ -19,6 +19,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.function.Predicate;
 import org.apache.ratis.protocol.ClientId;
 import org.apache.ratis.protocol.Message;
+import org.apache.ratis.protocol.RaftClientAsynchronousProtocol;
 import org.apache.ratis.protocol.RaftClientReply;
 import org.apache.ratis.protocol.RaftClientRequest;
 import org.apache.ratis.protocol.RaftGroupId;
@@ -122,7 +123,23 @@ public final class RatisConsensus implements Consensus {
       return CompletableFuture.failedFuture(
           new SubmitException(Code.NOT_CONFIGURED, false, "not in the configuration", null));
     }
-    return group.request(clientId, calls.nextCallId(), message, type);
+    RaftClientRequest request =
+        RaftClientRequest.newBuilder()
+            .setClientId(clientId)
+            .setServerId(peerId)
+            .setGroupId(RaftGroupId.valueOf(group.id()))
+            .setCallId(calls.nextCallId())
+            .setMessage(message)
+            .setType(type)
+            .build();
+    try {
+      // The division itself: the server's method adds a hop between threads.
+      return ((RaftClientAsynchronousProtocol) group.division())
+          .submitClientRequestAsync(request)
+          .handle(SubmitFailures::requireSuccess);
+    } catch (IOException | RuntimeException e) {
+      return CompletableFuture.failedFuture(SubmitFailures.of(e));
+    }
   }
 
   @Override

@@ -5,7 +5,6 @@
 package io.quorate.cluster.impl.consensus;
 
 import io.quorate.cluster.RaftRole;
-import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -17,12 +16,6 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.apache.ratis.proto.RaftProtos.CommitInfoProto;
 import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
-import org.apache.ratis.protocol.ClientId;
-import org.apache.ratis.protocol.Message;
-import org.apache.ratis.protocol.RaftClientAsynchronousProtocol;
-import org.apache.ratis.protocol.RaftClientReply;
-import org.apache.ratis.protocol.RaftClientRequest;
-import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.DivisionInfo;
@@ -32,42 +25,10 @@ import org.apache.ratis.server.protocol.TermIndex;
 import org.jspecify.annotations.Nullable;
 
 /**
- * This node's Raft group: requests to it, and its state in our types. Exists once the node has
- * formed a group or was added to one.
+ * This node's Raft group, with its state in our types. Exists once the node has formed a group or
+ * was added to one.
  */
 record RatisGroup(UUID id, RaftServer.Division division, RatisAdmin admin) {
-  /** Submits a request to the local server; the future fails with {@link SubmitException}. */
-  CompletableFuture<RaftClientReply> request(
-      ClientId clientId, long callId, Message message, RaftClientRequest.Type type) {
-    RaftClientRequest request =
-        RaftClientRequest.newBuilder()
-            .setClientId(clientId)
-            .setServerId(division.getId())
-            .setGroupId(RaftGroupId.valueOf(id))
-            .setCallId(callId)
-            .setMessage(message)
-            .setType(type)
-            .build();
-    try {
-      // The division itself: the server's method adds a hop between threads.
-      return ((RaftClientAsynchronousProtocol) division)
-          .submitClientRequestAsync(request)
-          .handle(RatisGroup::requireSuccess);
-    } catch (IOException | RuntimeException e) {
-      return CompletableFuture.failedFuture(SubmitFailures.of(e));
-    }
-  }
-
-  static RaftClientReply requireSuccess(
-      @Nullable RaftClientReply reply, @Nullable Throwable failure) {
-    if (failure != null) {
-      throw SubmitFailures.of(failure);
-    }
-    if (reply == null || !reply.isSuccess()) {
-      throw SubmitFailures.of(reply == null ? null : reply.getException());
-    }
-    return reply;
-  }
 
   /**
    * The role, term, leader and peers at this moment.

@@ -189,7 +189,7 @@ final class RatisStateMachine extends BaseStateMachine {
     boolean firstOfTerm = term > consumer.applied().term();
     CompletableFuture<?> noted = consumer.skip(new LogPosition(term, index));
     if (firstOfTerm) {
-      var unused = noted.thenRun(listener::changed); // Its leader is ready then, see Views.
+      var unused = noted.thenRun(listener::changed); // Its leader is ready then, see RaftView.
     }
   }
 

@@ -6,6 +6,7 @@ package io.quorate.cluster.impl.consensus;
 
 import io.quorate.cluster.ClusterException.Code;
 import io.quorate.cluster.impl.threads.Futures;
+import org.apache.ratis.protocol.RaftClientReply;
 import org.apache.ratis.protocol.exceptions.LeaderNotReadyException;
 import org.apache.ratis.protocol.exceptions.LeaderSteppingDownException;
 import org.apache.ratis.protocol.exceptions.NotLeaderException;
@@ -45,5 +46,17 @@ final class SubmitFailures {
       return new SubmitException(Code.NOT_LEADER, true, message, cause);
     }
     return new SubmitException(Code.LEADER_LOST, true, message, cause);
+  }
+
+  /** The reply, if it is a success; throws {@link SubmitException} otherwise. */
+  static RaftClientReply requireSuccess(
+      @Nullable RaftClientReply reply, @Nullable Throwable failure) {
+    if (failure != null) {
+      throw of(failure);
+    }
+    if (reply == null || !reply.isSuccess()) {
+      throw of(reply == null ? null : reply.getException());
+    }
+    return reply;
   }
 }

@@ -164,13 +164,16 @@ final class FrameApplier {
     if (!called.contains(operation.key())) {
       called = Stream.concat(called.stream(), Stream.of(operation.key())).toList();
     }
-    NamedPayload command =
-        operation.takesAnyName()
-            ? NamedPayload.decode(frame.payload())
-            : new NamedPayload(key.operation(), frame.payload());
+    String name = key.operation();
+    byte[] bytes = frame.payload();
+    if (operation.takesAnyName()) {
+      NamedPayload named = NamedPayload.decode(bytes);
+      name = named.name();
+      bytes = named.payload();
+    }
     Object payload =
         operation.decodePayload(
-            key.isNull() ? null : tables.shapes().common(key, command.payload()),
+            key.isNull() ? null : tables.shapes().common(key, bytes),
             tables.featureLevel() >= Tables.FIXED_ORDER_LEVEL);
     if (operation.isMissing(payload) || operation.isMisfit(payload)) {
       // Nodes refuse such a call now; older ones put it into the log, where it halted them all.
@@ -181,7 +184,7 @@ final class FrameApplier {
     }
     LogContext context =
         new LogContext(
-            command.name(),
+            name,
             position.index(),
             position.term(),
             tables.logTime(),

@@ -15,6 +15,11 @@ import org.slf4j.LoggerFactory;
 /**
  * Stops this node from applying, once and for good: what it cannot apply it must not skip, or it
  * would differ from the others. Safe for use from any thread.
+ *
+ * <p>A node halts on an entry that it cannot apply ({@link ReplicatedState}), a digest that the
+ * majority contradicts ({@code DigestConfirmation}), a failure of Ratis or a duplicate node id
+ * ({@code ConsensusEvents}), or a removal that it cannot continue from ({@code RemovalHandler}).
+ * {@code NodeWiring.onHalt} then stops its parts.
  */
 public final class HaltSwitch {
   private static final Logger LOG = LoggerFactory.getLogger(HaltSwitch.class);
@@ -23,7 +28,7 @@ public final class HaltSwitch {
   private final Consumer<String> onHalt;
   private final AtomicReference<@Nullable String> reason = new AtomicReference<>();
 
-  /** A switch that tells what stops the node, when it does. */
+  /** A switch that calls {@code onHalt} once, with the first reason. */
   public HaltSwitch(String nodeId, Consumer<String> onHalt) {
     this.nodeId = nodeId;
     this.onHalt = onHalt;

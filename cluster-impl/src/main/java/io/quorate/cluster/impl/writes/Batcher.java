@@ -22,17 +22,16 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Function;
-import org.jspecify.annotations.Nullable;
 
 /**
- * Gathers commands into log entries on the leader. There is no timer: while no entry is in flight a
- * command leaves at once; otherwise commands gather, and leave together when the entry returns. So
- * an idle cluster adds no wait, and a busy one shares the cost of an entry. A further entry leaves
- * beside the one in flight only when what has gathered fills it: then waiting for more gains
- * nothing.
+ * Gathers commands into log entries on the leader. While no entry is in flight a command leaves at
+ * once; otherwise commands gather, and leave together when the entry returns. So an idle cluster
+ * adds no wait, and a busy one shares the cost of an entry. A further entry leaves beside the one
+ * in flight only when what has gathered fills it: then waiting for more gains nothing.
  *
  * <p>Safe for use from any thread. The caller's thread encodes and submits when nothing is in the
- * way; otherwise the batch thread does.
+ * way; otherwise the batch thread does. The {@link CompletionGate} may hold a partial batch for up
+ * to 2 ms; the thread that opens it then sends.
  */
 public final class Batcher {
   private final BatchSettings settings;
@@ -56,11 +55,6 @@ public final class Batcher {
     /** Called under no lock, but not always in order when both happen at once. */
     void idle(boolean now);
   }
-
-  /** What was sent as one entry. */
-  @SuppressWarnings("ArrayRecordComponent") // handed on, never compared
-  private record Batch(
-      byte[] frame, List<QueuedCommand> commands, List<CompletableFuture<Long>> barriers) {}
 
   /** A batcher that hands frames to the engine by the function. */
   public Batcher(
@@ -123,8 +117,7 @@ public final class Batcher {
 
   /** Sends as long as there is something to send and room for it; one thread at a time. */
   private void flush() {
-    for (Batch batch = nextBatch(); batch != null; batch = nextBatch()) {
-      send(batch);
+    while (sendBatch()) {
       lock.lock();
       try {
         sending = false;
@@ -134,24 +127,30 @@ public final class Batcher {
     }
   }
 
-  private @Nullable Batch nextBatch() {
+  /** Makes one entry of what has gathered and submits it; false if nothing may leave now. */
+  private boolean sendBatch() {
+    byte[] frame;
+    List<QueuedCommand> taken;
+    List<CompletableFuture<Long>> covered;
     lock.lock();
     try {
       if (sending || (queue.isEmpty() && barriers.isEmpty()) || !maySend()) {
-        return null;
+        return false;
       }
-      List<CompletableFuture<Long>> covered = barriers;
-      List<QueuedCommand> taken = take();
+      covered = barriers;
+      taken = take();
       if (taken.isEmpty() && covered.isEmpty()) {
-        return null;
+        return false;
       }
       barriers = new ArrayList<>();
       sending = true;
       inFlight++;
-      return new Batch(writer.finish(), taken, covered);
+      frame = writer.finish();
     } finally {
       lock.unlock();
     }
+    send(frame, taken, covered);
+    return true;
   }
 
   private boolean maySend() {
@@ -183,18 +182,19 @@ public final class Batcher {
     return taken;
   }
 
-  private void send(Batch batch) {
+  private void send(
+      byte[] frame, List<QueuedCommand> commands, List<CompletableFuture<Long>> covered) {
     idle.idle(false);
-    counters.batchSent(batch.commands().size(), batch.frame().length);
+    counters.batchSent(commands.size(), frame.length);
     submit
-        .apply(batch.frame())
+        .apply(frame)
         .whenComplete(
             (index, failure) -> {
               onBatchDone();
               if (failure == null) {
-                batch.barriers().forEach(barrier -> barrier.complete(index));
+                covered.forEach(barrier -> barrier.complete(index));
               } else {
-                failed(batch, failure);
+                failed(commands, covered, failure);
               }
             });
   }
@@ -222,16 +222,17 @@ public final class Batcher {
     }
   }
 
-  private static void failed(Batch batch, Throwable thrown) {
+  private static void failed(
+      List<QueuedCommand> commands, List<CompletableFuture<Long>> covered, Throwable thrown) {
     Throwable cause = Futures.cause(thrown);
     SubmitException failure = cause instanceof SubmitException known ? known : null;
     Code code = failure == null ? Code.LEADER_LOST : failure.code();
     boolean maybe = failure == null || failure.maybeAppended();
     String message = String.valueOf(cause.getMessage());
-    for (QueuedCommand command : batch.commands()) {
+    for (QueuedCommand command : commands) {
       command.failed(code, message, maybe);
     }
-    batch.barriers().forEach(barrier -> barrier.completeExceptionally(cause));
+    covered.forEach(barrier -> barrier.completeExceptionally(cause));
   }
 
   /** Fails all that waits, when this node stops leading or closes. */

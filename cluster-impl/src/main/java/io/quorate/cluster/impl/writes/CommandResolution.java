@@ -18,32 +18,13 @@ import java.util.List;
  */
 final class CommandResolution {
   private final WriteWindow window;
-  private final UnsentCommands unsent;
   private final ClientSession session;
   private final NodeCounters counters;
 
-  CommandResolution(
-      WriteWindow window, UnsentCommands unsent, ClientSession session, NodeCounters counters) {
+  CommandResolution(WriteWindow window, ClientSession session, NodeCounters counters) {
     this.window = window;
-    this.unsent = unsent;
     this.session = session;
     this.counters = counters;
-  }
-
-  /** Counts an attempt that is about to leave; false if it is no longer needed. */
-  boolean claim(SendAttempt attempt) {
-    PendingCommand command = attempt.command;
-    if (!attempt.isCurrent() || command.routeEpoch != attempt.routeEpoch) {
-      return false;
-    }
-    if (command.future.isCancelled()) {
-      end(command);
-      return false;
-    }
-    if (command.attempts++ > 0) {
-      counters.resent();
-    }
-    return true;
   }
 
   /** The leader's answers to a call, in the order of its attempts. */
@@ -77,7 +58,7 @@ final class CommandResolution {
       refused(command, refused, ended);
       return;
     }
-    end(command);
+    window.end(command);
     counters.writeLatency(System.nanoTime() - command.beganNanos);
     ended.add(() -> command.future.complete(applied));
   }
@@ -103,11 +84,7 @@ final class CommandResolution {
   private boolean renumber(PendingCommand command) {
     window.remove(command);
     command.attempts = 0;
-    if (!window.add(command)) {
-      return false;
-    }
-    unsent.add(command);
-    return true;
+    return window.add(command);
   }
 
   private static Code code(Outcome.Refused refused) {
@@ -138,7 +115,7 @@ final class CommandResolution {
     if (isPermanent(code) && command.attempts == 0) {
       fail(command, code, message, ended);
     } else {
-      unsent.add(command);
+      window.enqueue(command);
     }
   }
 
@@ -154,16 +131,16 @@ final class CommandResolution {
       if (command.deadlineNanos - nowNanos <= 0) {
         timedOut(command, ended);
       } else if (command.future.isCancelled() && command.queued) {
-        end(command);
+        window.end(command);
       }
     }
-    unsent.dropDone();
+    window.dropDone();
   }
 
   /** Ends all commands, because the node closes. */
   void failAll(List<Runnable> ended) {
     window.all().forEach(command -> fail(command, Code.CLOSED, "the node is closing", ended));
-    unsent.dropDone();
+    window.dropDone();
   }
 
   private void timedOut(PendingCommand command, List<Runnable> ended) {
@@ -175,13 +152,8 @@ final class CommandResolution {
   }
 
   private void fail(PendingCommand command, Code code, String message, List<Runnable> ended) {
-    end(command);
+    window.end(command);
     ClusterException failure = command.failure(code, message);
     ended.add(() -> command.future.completeExceptionally(failure));
-  }
-
-  private void end(PendingCommand command) {
-    command.done = true;
-    window.remove(command);
   }
 }

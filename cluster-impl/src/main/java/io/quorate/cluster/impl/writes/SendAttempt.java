@@ -5,6 +5,7 @@
 package io.quorate.cluster.impl.writes;
 
 import io.quorate.cluster.ClusterException.Code;
+import io.quorate.cluster.impl.telemetry.NodeCounters;
 import java.util.List;
 
 /**
@@ -40,6 +41,21 @@ final class SendAttempt extends QueuedCommand {
   boolean claim() {
     claimed = client.claim(this);
     return claimed;
+  }
+
+  /** Counts this attempt just before it leaves; false if it is no longer needed. */
+  boolean count(WriteWindow window, NodeCounters counters) {
+    if (!isCurrent() || command.routeEpoch != routeEpoch) {
+      return false;
+    }
+    if (command.future.isCancelled()) {
+      window.end(command);
+      return false;
+    }
+    if (command.attempts++ > 0) {
+      counters.resent();
+    }
+    return true;
   }
 
   @Override

@@ -41,7 +41,7 @@ public final class WriteClient {
   private final ScheduledExecutorService scheduler;
   private final ReentrantLock lock = new ReentrantLock();
   private final WriteWindow window;
-  private final UnsentCommands unsent = new UnsentCommands();
+  private final NodeCounters counters;
   private final CommandResolution resolution;
   private final DelayedTask retry;
   private final DelayedTask sweep;
@@ -62,10 +62,11 @@ public final class WriteClient {
       NodeCounters counters) {
     this.completions = completions;
     this.scheduler = scheduler;
+    this.counters = counters;
     this.window = new WriteWindow(settings.maxCommands(), settings.maxBytes());
     this.session =
         new ClientSession(settings, batcher, links, sinks, this::applied, this::sessionTried);
-    this.resolution = new CommandResolution(window, unsent, session, counters);
+    this.resolution = new CommandResolution(window, session, counters);
     this.batcher = batcher;
     this.forwarder = new WriteForwarder(settings, links, this, gate);
     this.retry = new DelayedTask(scheduler, RETRY, this::flush, this::close);
@@ -91,7 +92,6 @@ public final class WriteClient {
       if (!window.add(command)) {
         return CompletableFuture.failedFuture(window.full());
       }
-      unsent.add(command);
       sweep.schedule();
       target = route;
       attempts = take();
@@ -118,8 +118,7 @@ public final class WriteClient {
 
   /** What may leave now by the present route; under the lock. */
   private List<SendAttempt> take() {
-    int waiting = unsent.size();
-    if (waiting == 0 || route instanceof Route.Nowhere) {
+    if (window.unsentCount() == 0 || route instanceof Route.Nowhere) {
       return List.of();
     }
     if (!session.isOpen()) {
@@ -127,9 +126,9 @@ public final class WriteClient {
       return List.of();
     }
     if (route instanceof Route.Local) {
-      return unsent.take(Integer.MAX_VALUE, Long.MAX_VALUE, session.id(), routeEpoch, this);
+      return window.takeUnsent(Integer.MAX_VALUE, Long.MAX_VALUE, session.id(), routeEpoch, this);
     }
-    return forwarder.take(unsent, window.count() - waiting, session.id(), routeEpoch);
+    return forwarder.take(window, session.id(), routeEpoch);
   }
 
   private void send(Route target, List<SendAttempt> attempts) {
@@ -143,9 +142,9 @@ public final class WriteClient {
     }
   }
 
-  /** Just before an attempt leaves this node or enters the log; false if it is not needed. */
+  /** {@link SendAttempt#count} under the lock. */
   boolean claim(SendAttempt attempt) {
-    return getLocked(() -> resolution.claim(attempt));
+    return getLocked(() -> attempt.count(window, counters));
   }
 
   long acknowledgedBelow() {
@@ -179,9 +178,9 @@ public final class WriteClient {
     List<Runnable> ended = new ArrayList<>();
     lock.lock();
     try {
-      int waiting = unsent.size();
+      int waiting = window.unsentCount();
       decision.accept(ended);
-      if (unsent.size() > waiting) {
+      if (window.unsentCount() > waiting) {
         retry.schedule();
       } else if (waiting > 0 && !ended.isEmpty()) {
         ended.add(this::flush);
@@ -220,7 +219,7 @@ public final class WriteClient {
       routeEpoch++;
       forwarder.reset();
       session.routeChanged();
-      unsent.replaceBy(window.all());
+      window.enqueueAll();
       if (!(changed instanceof Route.Nowhere) && !session.isOpen()) {
         openSession();
       }
@@ -237,7 +236,7 @@ public final class WriteClient {
   }
 
   private void sessionTried() {
-    if (getLocked(() -> !session.isOpen() && !unsent.isEmpty())) {
+    if (getLocked(() -> !session.isOpen() && window.unsentCount() > 0)) {
       retry.schedule();
     }
     flush();

@@ -38,19 +38,19 @@ final class WriteForwarder {
    * Takes the commands for the next call, if one may leave now; under the client's lock. A call
    * whose commands have all ended counts no longer, though its answer be late or lost: this node's
    * own log tells outcomes, too.
-   *
-   * @param outstanding commands that left and have not ended
    */
-  List<SendAttempt> take(UnsentCommands unsent, int outstanding, long session, long routeEpoch) {
+  List<SendAttempt> take(WriteWindow window, long session, long routeEpoch) {
+    int waiting = window.unsentCount();
+    int outstanding = window.count() - waiting;
     boolean mayLeave =
-        unsent.size() >= settings.maxCallCommands()
+        waiting >= settings.maxCallCommands()
             ? inFlight < settings.callsInFlight()
             : (inFlight == 0 || outstanding <= 0) && !gate.holdsBack();
     if (!mayLeave) {
       return List.of();
     }
     List<SendAttempt> attempts =
-        unsent.take(
+        window.takeUnsent(
             settings.maxCallCommands(), settings.maxCallBytes(), session, routeEpoch, client);
     if (!attempts.isEmpty()) {
       inFlight++;

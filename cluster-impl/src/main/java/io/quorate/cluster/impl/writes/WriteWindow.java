@@ -11,11 +11,13 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The commands of this node that are not done, by sequence: a ring of fixed size. Not safe for use
- * from several threads; the acknowledged mark may be read from any.
+ * The commands of this node that are not done, by sequence: a ring of fixed size, and the queue of
+ * those that wait to be sent. Not safe for use from several threads; the acknowledged mark may be
+ * read from any.
  */
 final class WriteWindow {
   private final @Nullable PendingCommand[] ring;
+  private final List<PendingCommand> unsent = new ArrayList<>();
   private final int maxCount;
   private final long maxBytes;
   private long next = 1;
@@ -30,7 +32,7 @@ final class WriteWindow {
     this.ring = new @Nullable PendingCommand[Integer.highestOneBit(maxCount * 2 - 1) * 2];
   }
 
-  /** Gives the next sequence, unless there is no room. */
+  /** Gives a command the next sequence and queues it, unless there is no room. */
   boolean add(PendingCommand command) {
     if (count >= maxCount
         || bytes + command.payload.length > maxBytes
@@ -41,12 +43,70 @@ final class WriteWindow {
     ring[slot(command.sequence)] = command;
     count++;
     bytes += command.payload.length;
+    enqueue(command);
     return true;
+  }
+
+  /** Queues a command of this window to be sent. */
+  void enqueue(PendingCommand command) {
+    command.queued = true;
+    unsent.add(command);
+  }
+
+  /** Queues all commands anew, in the order of their sequences. */
+  void enqueueAll() {
+    unsent.clear();
+    all().forEach(this::enqueue);
+  }
+
+  /**
+   * Takes the first unsent commands for an attempt each, bounded in number and bytes, but at least
+   * one.
+   */
+  List<SendAttempt> takeUnsent(
+      int most, long mostBytes, long session, long epoch, WriteClient client) {
+    List<SendAttempt> taken = new ArrayList<>(Math.min(most, unsent.size()));
+    long bytes = 0;
+    int next = 0;
+    for (; next < unsent.size() && taken.size() < most; next++) {
+      PendingCommand command = unsent.get(next);
+      if (command.done) {
+        continue;
+      }
+      bytes += command.payload.length;
+      if (bytes > mostBytes && !taken.isEmpty()) {
+        break;
+      }
+      command.queued = false;
+      command.routeEpoch = epoch;
+      if (command.attempts == 0) {
+        // One that may be in the log under an older session must never get another number.
+        command.session = session;
+      }
+      taken.add(new SendAttempt(command, client));
+    }
+    unsent.subList(0, next).clear();
+    return taken;
+  }
+
+  int unsentCount() {
+    return unsent.size();
+  }
+
+  /** Takes commands that have ended out of the queue. */
+  void dropDone() {
+    unsent.removeIf(command -> command.done);
   }
 
   @Nullable PendingCommand get(long sequence) {
     PendingCommand command = ring[slot(sequence)];
     return command != null && command.sequence == sequence ? command : null;
+  }
+
+  /** The command needs nothing more. */
+  void end(PendingCommand command) {
+    command.done = true;
+    remove(command);
   }
 
   /** Forgets a command, if it is here. */

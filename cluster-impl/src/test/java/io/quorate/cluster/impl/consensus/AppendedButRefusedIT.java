@@ -62,7 +62,8 @@ class AppendedButRefusedIT {
     RaftServer server = start();
     closedAtNextWrite = server;
     SubmitException outcome =
-        assertThrows(SubmitException.class, () -> RatisGroup.requireSuccess(write(server), null));
+        assertThrows(
+            SubmitException.class, () -> SubmitFailures.requireSuccess(write(server), null));
     assertTrue(outcome.maybeAppended(), outcome::toString);
     closing.join();
     closedAtNextWrite = null;

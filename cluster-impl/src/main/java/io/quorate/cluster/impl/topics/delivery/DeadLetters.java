@@ -18,7 +18,10 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.UUID;
 
-/** Builds the dead letter for a message that cannot be handled, with its origin and failure. */
+/**
+ * Builds the dead letter for a message that cannot be handled, with its origin and failure. {@link
+ * RetryingDelivery} decides when.
+ */
 final class DeadLetters {
   private static final int MAX_TEXT = 512;
   private static final int MAX_NAME = 128;

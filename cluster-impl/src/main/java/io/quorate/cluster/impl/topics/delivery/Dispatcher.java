@@ -14,7 +14,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Feeds the messages of one topic to one subscription's {@link HandlerInvoker}, in order. Uses a
+ * Feeds the messages of one topic to one subscription's {@link RetryingDelivery}, in order. Uses a
  * virtual thread only while there are messages.
  */
 final class Dispatcher {
@@ -26,12 +26,12 @@ final class Dispatcher {
   private static final int AGAIN = 2;
 
   private final AckCell cell;
-  private final HandlerInvoker invoker;
+  private final RetryingDelivery invoker;
   private final Executor threads;
   private final AtomicInteger state = new AtomicInteger(IDLE);
   private volatile Feed feed;
 
-  Dispatcher(Feed feed, AckCell cell, HandlerInvoker invoker, Executor threads) {
+  Dispatcher(Feed feed, AckCell cell, RetryingDelivery invoker, Executor threads) {
     this.feed = feed;
     this.cell = cell;
     this.invoker = invoker;

@@ -117,8 +117,8 @@ final class Dispatchers {
 
   private Dispatcher add(String topic, BoundTopic subscription, Feed feed, Cursor from) {
     AckCell cell = new AckCell(topic, subscriber(subscription), from, this::acked);
-    HandlerInvoker invoker =
-        new HandlerInvoker(settings, subscription, cell, counters.of(topic), deadLetters);
+    RetryingDelivery invoker =
+        new RetryingDelivery(settings, subscription, cell, counters.of(topic), deadLetters);
     Dispatcher dispatcher = new Dispatcher(feed, cell, invoker, threads);
     byKey.put(key(topic, subscription), dispatcher);
     byTopic.computeIfAbsent(topic, any -> new CopyOnWriteArrayList<>()).add(dispatcher);

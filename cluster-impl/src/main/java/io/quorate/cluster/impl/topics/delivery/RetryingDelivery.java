@@ -26,7 +26,7 @@ import org.slf4j.LoggerFactory;
  * Calls the handler of one {@link Dispatcher}: retries with backoff, then publishes a dead letter.
  * Runs on the dispatcher's thread; any thread may close it or ask for its problem.
  */
-final class HandlerInvoker {
+final class RetryingDelivery {
   /** Shared with the dispatcher, so that one log level covers a delivery. */
   private static final Logger LOG = LoggerFactory.getLogger(Dispatcher.class);
 
@@ -42,7 +42,7 @@ final class HandlerInvoker {
   private final StallTracker stalls;
   private final CountDownLatch closed = new CountDownLatch(1);
 
-  HandlerInvoker(
+  RetryingDelivery(
       DeliverySettings settings,
       BoundTopic subscription,
       AckCell cell,
