@@ -36,6 +36,9 @@ final class PendingCommand {
   /** The route by which it is on its way; answers to earlier ones are ignored. */
   long routeEpoch;
 
+  /** The route by which it last left; 0 before the first attempt. */
+  long sentEpoch;
+
   boolean queued;
   boolean done;
   Code lastRefusal = Code.NO_LEADER;

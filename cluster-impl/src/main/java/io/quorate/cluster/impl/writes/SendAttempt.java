@@ -55,6 +55,10 @@ final class SendAttempt extends QueuedCommand {
     if (command.attempts++ > 0) {
       counters.resent();
     }
+    if (command.sentEpoch != 0 && command.sentEpoch != routeEpoch) {
+      counters.redirected();
+    }
+    command.sentEpoch = routeEpoch;
     return true;
   }
 

@@ -17,12 +17,14 @@ import io.quorate.cluster.impl.consensus.Peer;
 import io.quorate.cluster.impl.format.LogFrameReader;
 import io.quorate.cluster.impl.format.OperationKey;
 import io.quorate.cluster.impl.format.Outcome;
+import io.quorate.cluster.impl.management.FakeMetricsSource;
 import io.quorate.cluster.impl.rpc.CallKind;
 import io.quorate.cluster.impl.rpc.RemoteRefusal;
 import io.quorate.cluster.impl.rpc.Route;
 import io.quorate.cluster.impl.state.OutcomeSinks;
 import io.quorate.cluster.impl.state.RefusalCode;
 import io.quorate.cluster.impl.telemetry.NodeCounters;
+import io.quorate.cluster.impl.telemetry.NodeMetrics;
 import java.nio.ByteBuffer;
 import java.time.Clock;
 import java.time.Duration;
@@ -49,12 +51,12 @@ class WriteClientTest {
 
   private final List<Sent> sent = new ArrayList<>();
   private final ManualScheduler scheduler = new ManualScheduler();
+  private final NodeCounters counters = new NodeCounters();
   private final WriteClient client = client();
   private long sessions = 100;
 
   private WriteClient client() {
     OutcomeSinks sinks = new OutcomeSinks();
-    NodeCounters counters = new NodeCounters();
     CompletionGate gate = new CompletionGate(scheduler);
     Batcher notLeading =
         new Batcher(
@@ -202,5 +204,25 @@ class WriteClientTest {
     sent.get(1).answer(new WriteReply.Done(new Applied(5, DONE)));
     assertEquals(5, write.join().index());
     assertEquals(0, client.pendingCommands());
+  }
+
+  @Test
+  void commandSentToANewLeader_isARedirect_andARetryIsNone() {
+    var unused = writeThroughTheLeader();
+    sent.get(0).reply().completeExceptionally(new IllegalStateException("connection lost"));
+    runUntilSent(2);
+    assertEquals(0, redirects());
+
+    client.routeChanged(new Route.Remote(new Peer("n3", "i", true), 2));
+    runUntilSent(3);
+    assertEquals(1, redirects());
+  }
+
+  private double redirects() {
+    return NodeMetrics.flat(counters, new FakeMetricsSource()).stream()
+        .filter(metric -> metric.name().equals("quorate_write_redirects_total"))
+        .findFirst()
+        .orElseThrow()
+        .value();
   }
 }
