@@ -113,7 +113,7 @@ final class NodeBuilder implements ClusterBuilder {
           handlers,
           sources,
           threads);
-    } catch (RuntimeException e) {
+    } catch (RuntimeException | Error e) {
       sources.close();
       threads.close();
       if (identity != null) {
@@ -127,7 +127,7 @@ final class NodeBuilder implements ClusterBuilder {
   private HandlerRegistry handlers(Sources sources) {
     try {
       return new HandlerRegistry(beans, definitions, codecs, scope);
-    } catch (RuntimeException e) {
+    } catch (RuntimeException | Error e) {
       sources.close();
       throw e;
     }

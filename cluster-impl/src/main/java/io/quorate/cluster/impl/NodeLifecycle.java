@@ -65,7 +65,7 @@ final class NodeLifecycle {
     try {
       startSteps.forEach(Runnable::run);
       started = true;
-    } catch (ClusterStartException e) {
+    } catch (ClusterStartException | Error e) {
       close();
       throw e;
     } catch (RuntimeException e) {

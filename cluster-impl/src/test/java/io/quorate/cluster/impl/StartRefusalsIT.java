@@ -7,6 +7,7 @@ package io.quorate.cluster.impl;
 import static io.quorate.cluster.impl.testing.MessageAssertions.assertContains;
 import static io.quorate.cluster.impl.testing.TestCluster.get;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.cluster.ClusterException;
 import io.quorate.cluster.ClusterHandler;
@@ -16,6 +17,7 @@ import io.quorate.cluster.OnRead;
 import io.quorate.cluster.OnWrite;
 import io.quorate.cluster.impl.testing.Counter;
 import io.quorate.cluster.impl.testing.TestCluster;
+import io.quorate.cluster.spi.CallScope;
 import io.quorate.cluster.spi.PayloadCodec;
 import java.lang.reflect.Type;
 import java.net.InetAddress;
@@ -52,6 +54,23 @@ class StartRefusalsIT {
                 () -> cluster.start("n1", builder -> builder.config("quorate." + key, address)));
         assertContains(message, "quorate." + key, address);
       }
+    }
+  }
+
+  @Test
+  void errorDuringStart_releasesTheDataDirectory() throws Exception {
+    CallScope unlinked =
+        new CallScope() {
+          @Override
+          public Runnable thread(Runnable body) {
+            throw new NoClassDefFoundError("missing");
+          }
+        };
+    try (TestCluster cluster = cluster()) {
+      assertThrows(
+          NoClassDefFoundError.class,
+          () -> cluster.start("n1", builder -> builder.callScope(unlinked)));
+      assertTrue(cluster.form(1).leader().status().healthy());
     }
   }
 
