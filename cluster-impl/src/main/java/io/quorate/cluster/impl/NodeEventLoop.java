@@ -51,7 +51,7 @@ final class NodeEventLoop {
   /** Queues a task; it is dropped once the loop has stopped. */
   void execute(Runnable task) {
     try {
-      scheduler.execute(() -> run(task, "what was heard could not be dealt with"));
+      scheduler.execute(() -> run(task, "an event could not be handled"));
     } catch (RejectedExecutionException e) {
       LOG.debug("{}: closing", nodeId, e);
     }
@@ -67,7 +67,7 @@ final class NodeEventLoop {
   /** Ticks at once; only on the loop's thread. */
   void tickNow() {
     tickRequested.set(false);
-    run(tick, "looking at consensus failed, trying again");
+    run(tick, "checking consensus failed, trying again");
   }
 
   /** The scheduler would swallow the exception, and end a periodic task. */

@@ -10,16 +10,20 @@ import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import com.tngtech.archunit.base.DescribedPredicate;
+import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
+import com.tngtech.archunit.library.dependencies.SliceAssignment;
+import com.tngtech.archunit.library.dependencies.SliceIdentifier;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -87,15 +91,9 @@ class ArchitectureTest {
   static final ArchRule partsHaveNoCycles =
       slices().matching(IMPL + ".(**)").should().beFreeOfCycles();
 
-  /** Delivery is a room of its own: it writes to the state, which holds the topics. */
   @ArchTest
   static final ArchRule roomsHaveNoCycles =
-      slices()
-          .matching(IMPL + ".(*)..")
-          .should()
-          .beFreeOfCycles()
-          .ignoreDependency(
-              resideInAPackage(IMPL + ".topics.delivery"), DescribedPredicate.alwaysTrue());
+      slices().assignedFrom(new Rooms()).should().beFreeOfCycles();
 
   /** The wiring knows every part, so a class that had it could reach all of them. */
   @ArchTest
@@ -129,5 +127,25 @@ class ArchitectureTest {
         .should()
         .dependOnClassesThat()
         .resideInAnyPackage(engines);
+  }
+
+  /**
+   * A package with its sub-packages. Delivery stands apart: it writes to the state, which holds the
+   * topics.
+   */
+  private static final class Rooms implements SliceAssignment {
+    private static final Pattern ROOM =
+        Pattern.compile(Pattern.quote(IMPL) + "\\.(topics\\.delivery|\\w+)");
+
+    @Override
+    public SliceIdentifier getIdentifierOf(JavaClass type) {
+      Matcher room = ROOM.matcher(type.getPackageName());
+      return room.lookingAt() ? SliceIdentifier.of(room.group(1)) : SliceIdentifier.ignore();
+    }
+
+    @Override
+    public String getDescription() {
+      return "rooms";
+    }
   }
 }

@@ -10,7 +10,7 @@ import java.util.Optional;
 
 /**
  * How long a node that was told to form a cluster waits for somebody to answer. It counts from the
- * first look, when membership is connected, and anew from whatever makes the list another one.
+ * first check, when membership is connected, and anew from whatever makes the list another one.
  * Confined to one thread.
  */
 final class BootstrapDelay {

@@ -19,8 +19,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Members that belong to another cluster of the same name. They are seen and never brought in, so
- * each side has to say why. Looks are confined to the scheduler's thread; warnings can be asked for
- * from any.
+ * each side has to say why. {@link #logNewClusters} is confined to the scheduler's thread; warnings
+ * can be asked for from any.
  */
 public final class ForeignClusters {
   private static final Logger LOG = LoggerFactory.getLogger(ForeignClusters.class);

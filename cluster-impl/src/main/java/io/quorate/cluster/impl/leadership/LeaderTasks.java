@@ -123,7 +123,7 @@ public final class LeaderTasks {
     return true;
   }
 
-  /** As many as an entry should hold; the next look takes more. */
+  /** As many as an entry should hold; the next tick takes more. */
   private static SortedMap<String, OperationShape> firstOf(
       SortedMap<String, OperationShape> shapes) {
     int length = 0;
@@ -149,7 +149,7 @@ public final class LeaderTasks {
   }
 
   /**
-   * After a restore or a recovery there are records of nodes that are configured no longer. Looks
+   * After a restore or a recovery there are records of nodes that are configured no longer. Checks
    * twice: a node that is just being joined may be on record before this view shows it.
    */
   private boolean removeStaleMember(RaftView view) {

@@ -14,7 +14,7 @@ import java.time.Duration;
  * @param maxBodyBytes the largest request body that is read
  * @param maxConnections connections open at once; more are refused with 503
  * @param maxRequests requests at once that may wait for something, bodies included; more are
- *     refused with 503. Health and figures are exempt
+ *     refused with 503. Health and metrics are exempt
  * @param maxStreams streams of events open at once, each on a connection of its own; more are
  *     refused with 503
  * @param heartbeat how long such a stream is silent at the most

@@ -85,7 +85,7 @@ public final class SnapshotTrigger {
     this.bytes = bytes;
   }
 
-  /** Looks whether one is due; on the scheduler. */
+  /** Takes a snapshot if one is due; on the scheduler. */
   public void tick() {
     long before = applied;
     applied = state.applied().index();

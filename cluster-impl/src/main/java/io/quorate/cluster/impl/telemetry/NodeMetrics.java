@@ -128,7 +128,8 @@ public final class NodeMetrics {
         "bytes",
         Map.of(),
         counters.batchBytes::sum);
-    counter("write_redirects", "Commands sent on to another leader.", counters.redirects);
+    counter(
+        "write_redirects", "Commands sent again after a change of leadership.", counters.redirects);
     counter("write_resends", "Commands sent again for want of an answer.", counters.resends);
     counter(
         "write_duplicates",

@@ -43,8 +43,11 @@ final class SendAttempt extends QueuedCommand {
     return claimed;
   }
 
-  /** Counts this attempt just before it leaves; false if it is no longer needed. */
-  boolean count(WriteWindow window, NodeCounters counters) {
+  /**
+   * Counts this attempt just before it leaves; under the client's lock. False if it is outdated, or
+   * if the command was cancelled, which ends it.
+   */
+  boolean begin(WriteWindow window, NodeCounters counters) {
     if (!isCurrent() || command.routeEpoch != routeEpoch) {
       return false;
     }

@@ -142,9 +142,9 @@ public final class WriteClient {
     }
   }
 
-  /** {@link SendAttempt#count} under the lock. */
+  /** {@link SendAttempt#begin} under the lock. */
   boolean claim(SendAttempt attempt) {
-    return getLocked(() -> attempt.count(window, counters));
+    return getLocked(() -> attempt.begin(window, counters));
   }
 
   long acknowledgedBelow() {

@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.quorate.cluster.PublishOptions;
 import io.quorate.cluster.TopicHeaders;
+import java.util.Random;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
@@ -34,10 +35,7 @@ class PublicationTest {
   @Test
   void damagedMessage_isRefusedAsDeclared() {
     byte[] bytes = Publication.checked("prices.eur", ALL, new byte[] {1, 2, 3}).encode();
-    Hostile.assertSafe(
-        bytes,
-        Set.of(CorruptFrameException.class, UnknownFormatException.class),
-        input -> Publication.decode(input, 0, input.length));
+    assertSurvivesDamage(bytes, input -> Publication.decode(input, 0, input.length));
   }
 
   @Test
@@ -48,10 +46,7 @@ class PublicationTest {
         }) {
       assertEquals(reply, TopicReply.decode(reply.encode()));
     }
-    Hostile.assertSafe(
-        new TopicReply.Done(7, 1L << 40).encode(),
-        Set.of(CorruptFrameException.class, UnknownFormatException.class),
-        TopicReply::decode);
+    assertSurvivesDamage(new TopicReply.Done(7, 1L << 40).encode(), TopicReply::decode);
   }
 
   @Test
@@ -70,5 +65,13 @@ class PublicationTest {
                 "a", PublishOptions.DEFAULT, new byte[Publication.MAX_PAYLOAD + 1]));
     assertEquals(
         TopicHeaders.NONE, Publication.checked("a", PublishOptions.DEFAULT, new byte[0]).headers());
+  }
+
+  private static void assertSurvivesDamage(byte[] valid, Hostile.Decoder decoder) {
+    Set<Class<?>> declared = Set.of(CorruptFrameException.class, UnknownFormatException.class);
+    Random random = new Random(1);
+    for (int i = 0; i < 2_000; i++) {
+      Hostile.assertSafe(Hostile.damage(random, valid), declared, decoder);
+    }
   }
 }

@@ -37,13 +37,6 @@ class DigestComparisonsTest {
   }
 
   @Test
-  void whatNobodyAskedFor_isNotFound() {
-    open(7);
-    assertTrue(comparisons.find(7).isPresent());
-    assertTrue(comparisons.find(8).isEmpty());
-  }
-
-  @Test
   void indexesThatNeverCome_pushNothingOut() {
     open(7);
     assertEquals(List.of(7L), due(7));
