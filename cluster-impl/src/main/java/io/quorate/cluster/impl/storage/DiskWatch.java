@@ -37,7 +37,9 @@ public final class DiskWatch {
 
   public void refresh() {
     try {
-      FileStore store = Files.getFileStore(directory);
+      // At the first start the engine has not made the directory yet.
+      FileStore store =
+          Files.getFileStore(Files.exists(directory) ? directory : directory.resolveSibling("."));
       free = store.getUsableSpace();
     } catch (IOException e) {
       LOG.debug("{}: free space of {} is unknown", nodeId, directory, e);
