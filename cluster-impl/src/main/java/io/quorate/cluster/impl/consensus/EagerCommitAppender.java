@@ -5,12 +5,15 @@
 package io.quorate.cluster.impl.consensus;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import org.apache.ratis.grpc.server.GrpcLogAppender;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
+import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.leader.FollowerInfo;
 import org.apache.ratis.server.leader.LeaderState;
+import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.raftlog.RaftLogIOException;
 import org.apache.ratis.statemachine.SnapshotInfo;
 import org.apache.ratis.util.AwaitForSignal;
@@ -21,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * The engine's appender with two waits taken out. The engine tells a follower what is committed
  * with the next entry or the next heartbeat only; this one tells it at once when asked to. And the
  * engine's appender can miss the signal for a new entry and sleep until the next heartbeat; this
- * one's signal waits for it.
+ * one's signal waits for it. It also sends the last entry again when the reply to it was lost.
  */
 final class EagerCommitAppender extends GrpcLogAppender {
   private final AwaitForSignal signal;
@@ -30,6 +33,11 @@ final class EagerCommitAppender extends GrpcLogAppender {
   private volatile boolean installing;
   private final FollowerWatch watch;
   private final Timestamp createdAt = Timestamp.currentTime();
+
+  /** The entry whose reply seems lost, and since when; of the appender's thread. */
+  private long unansweredIndex = -1;
+
+  private long unansweredSince;
 
   EagerCommitAppender(RaftServer.Division server, LeaderState leader, FollowerInfo follower) {
     super(server, leader, follower);
@@ -124,10 +132,52 @@ final class EagerCommitAppender extends GrpcLogAppender {
       throws RaftLogIOException {
     installing = false;
     long sending = hasUnsentCommit() ? requestedCommit : sentCommit;
+    AppendEntriesRequestProto resent = heartbeat ? null : resendLastEntry(callId);
+    if (resent != null) {
+      return resent;
+    }
     AppendEntriesRequestProto request = super.newAppendEntriesRequest(callId, heartbeat);
     if (request != null) {
       sentCommit = Math.max(sentCommit, sending);
     }
     return request;
+  }
+
+  /**
+   * A request that repeats the last entry, if that has been neither committed nor awaited for a
+   * heartbeat's time.
+   *
+   * <p>The engine (3.3.0, {@code GrpcLogAppender.resetClient}) keeps the next index when a
+   * connection breaks, and a heartbeat confirms no entry. So an entry that arrived while its reply
+   * was lost is confirmed only with a later one, and none may come: a new leader and the batcher
+   * both wait for this commit.
+   *
+   * <p>The request holds that one entry and no more: a follower that is still writing a request
+   * with the same first index answers for both when it has forced that one.
+   */
+  private @Nullable AppendEntriesRequestProto resendLastEntry(long callId)
+      throws RaftLogIOException {
+    long last = getFollower().getNextIndex() - 1;
+    if (last <= getFollower().getMatchIndex()
+        || last <= getRaftLog().getLastCommittedIndex()
+        || hasPendingDataRequests()
+        || hasAppendEntries()) {
+      unansweredIndex = -1;
+      return null;
+    }
+    if (unansweredIndex != last) {
+      unansweredIndex = last;
+      unansweredSince = System.nanoTime();
+    }
+    if (System.nanoTime() - unansweredSince < heartbeat(getServer()).toNanos()) {
+      return null;
+    }
+    unansweredIndex = -1;
+    LogEntryProto entry = getRaftLog().get(last);
+    TermIndex previous = getPrevious(last);
+    return entry == null || (previous == null && last > 0)
+        ? null
+        : getLeaderState()
+            .newAppendEntriesRequestProto(getFollower(), List.of(entry), previous, callId);
   }
 }

@@ -62,6 +62,11 @@ final class TcpRelay implements AutoCloseable {
     open().getLast().stranded = true;
   }
 
+  /** Closes the present connections; new ones are accepted. */
+  void disconnect() {
+    connections.forEach(Connection::close);
+  }
+
   private List<Connection> open() {
     return connections.stream().filter(connection -> !connection.stranded).toList();
   }
