@@ -86,12 +86,13 @@ final class ConfigurationChanges {
         .thenCompose(waited -> enqueue(() -> joinPeer(joining, address)));
   }
 
-  /** Whoever asks may have seen a new member before this node does. */
+  /** Whoever asks may have seen a new member, and its address, before this node does. */
   private boolean isKnown(String joining) {
     RaftView view = consensus.view();
     return !view.leaderReady()
-        || view.peer(joining).isPresent()
-        || findMember(view, joining).isPresent();
+        || findMember(view, joining)
+            .map(info -> !info.raftAddress().isEmpty())
+            .orElseGet(() -> view.peer(joining).isPresent());
   }
 
   private CompletableFuture<Void> joinPeer(String joining, String address) {
