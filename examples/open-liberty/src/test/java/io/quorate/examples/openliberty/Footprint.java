@@ -25,7 +25,7 @@ import javax.management.ObjectName;
 final class Footprint {
   /** The JDK and the server start these on demand, and share them between applications. */
   private static final Pattern SHARED_THREADS =
-      Pattern.compile("ForkJoinPool|VirtualThread-|CompletableFutureDelay|RMI |JMX |.*-Poller");
+      Pattern.compile("ForkJoinPool|VirtualThread-|CompletableFutureDelay|RMI |JMX |.*Poller");
 
   private final LibertyServer server;
   private final MBeanServerConnection jmx;
