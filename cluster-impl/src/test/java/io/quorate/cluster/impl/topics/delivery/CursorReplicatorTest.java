@@ -77,6 +77,6 @@ class CursorReplicatorTest {
     assertTrue(
         table.topics().stream()
             .allMatch(topic -> topic.cursor(reader).orElseThrow().position() == 1));
-    assertTrue(entries - before > 1, "more than one entry");
+    assertEquals(3, entries - before);
   }
 }
